@@ -15,7 +15,10 @@ import { startHelperThread } from './core/programs/start-helper.ts'
 export type WorkerRole =
   'handler-worker' | 'handler-process' | 'lease-keeper' | 'parent-watch' | 'program-watch' | 'sqlite-store'
 
-/** The URL of this file, or of the bundle that contains it. A CommonJS bundle has no `import.meta`. */
+/**
+ * The URL of this file, or of the bundle that contains it. Other modules resolve paths from it, because the build moves
+ * them out of their folders. A CommonJS bundle has no `import.meta`.
+ */
 export const MODULE_URL: string = import.meta.url ?? pathToFileURL(__filename).href
 
 let cachedPath: string | null = null

@@ -12,6 +12,7 @@ import type { SlowLink } from '../core/time/slow-link.ts'
 import type { Archive } from './archive.ts'
 import type { Capabilities } from './capabilities.ts'
 import type { LeaseTerms } from './lease/lease-policy.ts'
+import type { Mover } from './mover.ts'
 import type { MessageType, Reply, Request } from './protocol/index.ts'
 import type { TransactionalEnqueue } from './transactional.ts'
 
@@ -91,6 +92,8 @@ export interface Backend {
   readonly transactional: TransactionalEnqueue | null
   /** Set if the store needs its clients to archive finished jobs. */
   readonly archive?: Archive | undefined
+  /** Loads the code for `holdfast move`. Absent if the store's data does not outlive its process. */
+  openMover?(): Promise<Mover>
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>>
   /** Subscribes to hints about these queues. The listener may also receive hints about other queues. */
   subscribe(queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription

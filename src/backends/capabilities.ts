@@ -2,7 +2,9 @@
  * Describes the features of a store as frozen data that an application can check at startup. Using a feature whose flag
  * is false throws UNSUPPORTED. A test compares these values with the table in `docs/reference/backends.md`.
  */
+
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
+import type { Unset } from '../core/options/unset.ts'
 
 /** The features and guarantees of a store, as reported by `hf.capabilities`. */
 export interface Capabilities {
@@ -68,12 +70,15 @@ export const ALL_FEATURES = {
   rateLimits: true,
   sequences: true,
   entities: true,
-} satisfies Partial<Capabilities>
+} satisfies RequiredCapabilities
 
 export type CapabilityName = keyof Capabilities
 
+/** The argument of `hf.require()`. */
+export type RequiredCapabilities = { readonly [Name in keyof Capabilities]?: Capabilities[Name] | Unset }
+
 /** Throws CAPABILITY_MISSING naming every requirement that is not met. */
-export function requireCapabilities(available: Capabilities, required: Partial<Capabilities>): void {
+export function requireCapabilities(available: Capabilities, required: RequiredCapabilities): void {
   if (typeof required !== 'object' || required === null) throw invalidArgument('wanted', 'expected an object')
   for (const name of Object.keys(required)) {
     if (!Object.hasOwn(available, name)) {
@@ -84,6 +89,7 @@ export function requireCapabilities(available: Capabilities, required: Partial<C
     }
   }
   const missing = Object.entries(required).filter(([name, value]) => {
+    if (value === undefined) return false
     const actual: unknown = available[name as CapabilityName]
     return Array.isArray(value) && Array.isArray(actual)
       ? !value.every((item) => actual.includes(item))

@@ -10,7 +10,7 @@ import type { Output } from './output/output.ts'
 import type { ProgressBar } from './output/progress-bar.ts'
 import { hasPassword } from './output/text.ts'
 
-/** 0: success. 1: failure. 2: invalid usage or input. 130: `watch` was interrupted. */
+/** 0: success. 1: failure. 2: invalid usage or input. 130: `watch` or `move` was interrupted. */
 export type ExitCode = 0 | 1 | 2 | 130
 
 export interface CommandContext extends ParsedArguments {

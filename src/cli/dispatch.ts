@@ -28,6 +28,7 @@ import { keysCommand } from './command/keys.ts'
 import { limitCommand } from './command/limit.ts'
 import { machineCommand } from './command/machine.ts'
 import { benchCommand, maintainCommand, migrateCommand } from './command/maintenance.ts'
+import { moveCommand } from './command/move.ts'
 import { pauseCommand, queuesCommand, resumeCommand, statsCommand } from './command/queue.ts'
 import { explainCommand, jobCommand, logsCommand, stepsCommand } from './command/read.ts'
 import { reencryptCommand } from './command/reencrypt.ts'
@@ -85,6 +86,7 @@ const COMMANDS: readonly Command[] = [
   reencryptCommand,
   archiveCommand,
   migrateCommand,
+  moveCommand,
   importCommand,
   doctorCommand,
   benchCommand,

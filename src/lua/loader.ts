@@ -16,6 +16,7 @@
  *   `--! ordered_keys:` does the same for the ordered variant, which also takes more arguments (see send_order.lua).
  */
 import { createHash } from 'node:crypto'
+import { CLOSED_GUARD, needsGuard } from './closed-guard.ts'
 import { Variant as VARIANT_FIELDS } from './key-map/codes.ts'
 import { JOB_KEYS } from './key-map/keys.ts'
 import { type Bindings, link } from './link.ts'
@@ -133,10 +134,12 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
 
   const keyNames = keys.names.concat(ownKeys.optional ?? [])
   const isInvalid = `${mismatch('#KEYS', keys)} or ${mismatch('#ARGV', args)}`
+  const isWriting = !flags.includes('no-writes')
+  const isGuarded = isWriting && needsGuard(name, header.get('keys') ?? '')
   const source = [
     `#!lua${flags.length === 0 ? '' : ` flags=${flags.join(',')}`}`,
     `-- KEYS: ${keyNames.map((key, index) => `${index + 1} ${key}`).join(', ')}`,
-    `if ${isInvalid} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`,
+    `${isGuarded ? CLOSED_GUARD : ''}if ${isInvalid} then return redis.error_reply('HOLDFAST_ARGUMENTS ${name}') end`,
     link(`${declareArguments(args)}\n${substitute(name, text.replace(HEADER, ''))}`, bindingsOf(keyNames, variant)),
   ].join('\n')
 
@@ -149,6 +152,7 @@ export function parseScript(name: string, text: string, variant: Variant = {}): 
     repeatedKeys: words(header.get('keys per')).map((key) => String(KEY_MAP.get(`Key.${key}`) ?? key)),
     optionalKey: keys.optional === undefined ? null : storedName(keys.optional),
     args: listed(args),
-    isWriting: !flags.includes('no-writes'),
+    isWriting,
+    isGuarded,
   }
 }

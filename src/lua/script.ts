@@ -14,4 +14,6 @@ export interface LuaScript {
   readonly args: readonly string[]
   /** False for scripts that only read. */
   readonly isWriting: boolean
+  /** A call must add `Key.closed` as its last key (see `closed-guard.ts`). */
+  readonly isGuarded?: boolean
 }

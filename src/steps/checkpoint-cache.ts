@@ -181,7 +181,9 @@ export class CheckpointCache {
     // @guard step-rejects-duplicate-name
     if (this.#usedNames.has(name)) throw duplicateNameError(name)
     const stored = this.#checkpointsByName.get(name) ?? null
-    if (stored !== null && stored.kind !== kind) throw kindChangedError(name, stored.kind, kind)
+    // Redis has no `ctx.transaction`, so a job that has moved there reads a committed result with `ctx.step`.
+    const isCommitted = stored?.kind === 'transaction' && kind === 'step'
+    if (stored !== null && stored.kind !== kind && !isCommitted) throw kindChangedError(name, stored.kind, kind)
     if (stored?.end == null && this.#records >= RECORDS_MAX) throw tooManyError(name)
     this.#usedNames.add(name)
     if (stored !== null && !isPatchMarker(name)) this.usedCalls += 1

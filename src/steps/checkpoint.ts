@@ -36,7 +36,7 @@ export interface StepHead {
   readonly subJobs?: SubJobsHead
   /** Set in the checkpoint that repeats the start of an `invoke` once all of its sub-jobs are stored. */
   readonly isEnqueued?: true
-  /** Set beside `isEnqueued` if the message of a `ctx.ask` must be cancelled to end a deadlock. */
+  /** Set together with `isEnqueued` if the message of a `ctx.ask` must be cancelled to end a deadlock. */
   readonly closesCycle?: true
   /**
    * Set in the checkpoint that repeats the start of an inherited `invoke` to hold the progress of its sub-jobs (see

@@ -57,6 +57,8 @@ const DRAINING: Readonly<Record<string, string>> = {
   key_refund: 'is part of a claim; updates records in place',
   keyspace_step: 'a started migration must finish; writes one number',
   limit_change: 'jobs that wait for a limit must finish; writes one expiring record per key',
+  move_mark: 'a full server is a reason to move; writes a few short strings',
+  move_slot: 'a full server is a reason to move; writes a few fields',
   outbox_trim: 'removes relayed jobs',
   queue_expire_deadlines: 'finishes jobs',
   queue_drop: 'deletes the keys of an empty queue',
@@ -162,7 +164,7 @@ describe('names', () => {
 describe('commands', () => {
   const KEYLESS = ['TIME']
   /** Variable names that hold a key which was passed to a function or taken from a list. */
-  const HANDED_ON = new Set(['key', 'set', 'hash', 'final.set', ...Object.keys(Key)])
+  const HANDED_ON = new Set(['closed_key', 'key', 'set', 'hash', 'final.set', ...Object.keys(Key)])
 
   test.each(all)('%s uses literal commands, and never builds a key from data', (path) => {
     const name = basename(path)

@@ -174,8 +174,9 @@ describe('with random corruption', () => {
 })
 
 describe('with records that are corrupt at one offset', () => {
-  /** Corrupts the records of all jobs in the same way. */
+  /** Restores the queue, and corrupts the records of all jobs in the same way. */
   async function corrupt(role: string, at: number, insert: string, cut: number): Promise<void> {
+    await restore()
     const records = await queue.redis.hgetall(queue.key(role))
     const spoilt = Object.entries(records).map(([each, text]) => [
       each,
@@ -194,7 +195,7 @@ describe('with records that are corrupt at one offset', () => {
     ['400 digits', '9'.repeat(400), 0],
   ] as const
 
-  test.each([
+  describe.each([
     'job_ack_and_claim',
     'job_claim',
     'lease_reap',
@@ -202,23 +203,20 @@ describe('with records that are corrupt at one offset', () => {
     'job_promote',
     'queue_expire_deadlines',
     'queue_maintain',
-  ] as const)(
-    '%s writes all or nothing for every offset',
-    async (name) => {
-      for (const [what, insert, cut] of CORRUPTIONS) {
-        for (const [role, at] of places) {
-          await restore()
-          await corrupt(role, at, insert, cut)
-          const before = await queue.digest()
-          const failure = await queue.run(name, callOf(name, tokens)).then(
-            () => null,
-            (error: Error) => error,
-          )
-          if (failure !== null)
-            expect(await queue.digest(), `${what} at ${at} of ${role}: ${failure.message}`).toBe(before)
-        }
+  ] as const)('%s writes all or nothing for every offset', (name) => {
+    test.for(CORRUPTIONS)('with %s', { timeout: 60_000 }, async ([, insert, cut]) => {
+      for (const [role, at] of places) {
+        await corrupt(role, at, insert, cut)
+        const failure = await queue.run(name, callOf(name, tokens)).then(
+          () => null,
+          (error: Error) => error,
+        )
+        if (failure === null) continue
+        // A digest costs more than a script, so the earlier state is rebuilt only for the calls that fail.
+        const after = await queue.digest()
+        await corrupt(role, at, insert, cut)
+        expect(after, `at ${at} of ${role}: ${failure.message}`).toBe(await queue.digest())
       }
-    },
-    60_000,
-  )
+    })
+  })
 })

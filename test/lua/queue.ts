@@ -63,6 +63,10 @@ export class Queue {
       return ['lanes', 'meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases', 'deadlines', 'parked'].map((role) =>
         this.key(role),
       )
+    // Any string can stand for the mark.
+    if (name === 'move_write') return ['keyspace:lock', 'progress'].map((role) => this.key(role))
+    if (name === 'move_slot')
+      return ['closed', 'move_version', 'meta', 'leases', 'stepped', 'closed_stepped'].map((role) => this.key(role))
     if (name === 'queue_stats')
       return [
         ...['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases'],
@@ -372,6 +376,10 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     key_list: [10, '', 10_000],
     key_maintain: [],
     key_refund: ['t1', 'none'],
+    move_list: ['f1', 'none'],
+    move_mark: ['', 'mark', 1],
+    move_slot: [1, 'mark'],
+    move_write: ['token', 'HSET', 2, 'id', 'ju'],
     keyspace_step: ['token', '1', '2'],
     queue_expire_deadlines: [100, '', '{}'],
     queue_drop: [],

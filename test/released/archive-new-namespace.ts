@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { defineJob, type Holdfast, handle } from 'holdfast'
 import { expect, onTestFinished } from 'vitest'
+import { checkedHealth } from '../support/health.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 
@@ -27,7 +28,7 @@ export async function archiveOfNewNamespace(previousDist: string, currentDist: s
   }
   async function expectNoArchive(hf: Holdfast, previous: Holdfast): Promise<void> {
     expect(await previous.result(await addHistory(hf, 25))).toBe(INPUT)
-    expect((await hf.health()).warnings).toMatchObject([{ kind: 'archive_off' }])
+    expect((await checkedHealth(hf)).warnings).toMatchObject([{ kind: 'archive_off' }])
   }
 
   // The server loses its data during a deployment, so the namespace looks new while the previous release uses it.

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import type { Holdfast } from 'holdfast'
 import { expect, onTestFinished } from 'vitest'
 import { everyValue, miscounts, readEverything } from '../redis/archive/support.ts'
+import { checkedHealth } from '../support/health.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { captureWarnings } from '../support/warnings.ts'
 import { importBuild } from './blob-app.mjs'
@@ -51,12 +52,12 @@ export async function archiveRoundTrip(previousDist: string, currentDist: string
   while (saved.size < 70) await runJob(previous.hf)
   const { hf } = await open(currentDist)
   while (saved.size < 80) await runJob(previous.hf)
-  expect((await hf.health()).warnings).toMatchObject([{ kind: 'archive_off' }])
+  expect((await checkedHealth(hf)).warnings).toMatchObject([{ kind: 'archive_off' }])
   await expect(archive('on')).rejects.toThrow(/runs Holdfast 0\.8\.0/)
 
   await previous.worker.stop()
   expect(await underLoad(hf, 'on')).toMatch(/is on\njobs archived: [1-9]/)
-  expect((await hf.health()).warnings).toEqual([])
+  expect((await checkedHealth(hf)).warnings).toEqual([])
   await expectEveryJob(hf)
   await expect(open(previousDist)).rejects.toMatchObject({ code: 'STORE_SCHEMA_TOO_NEW' })
 

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { failureOf } from '../support/failure-of.ts'
 import { silent } from '../support/silent.ts'
 import { attemptHandlers, CLIENT_OPTIONS, LOG_LINES, readAttempts } from './attempt-app.mjs'
+import { MOVE_TIMEOUT_MS, moved } from './move.ts'
 import { type ReleasedStore, STORES, storesWith } from './store.ts'
 
 type Name =
@@ -29,7 +30,7 @@ interface Chunk {
 const { defineJob, handle, retry } = holdfast
 const cases = storesWith<{ ids: Record<Name, string>; callbackUrl: string; read: object }>('attempts')
 
-describe.each(cases)('attempts in the $name store of $release', ({ release, name, saved }) => {
+describe.each(cases)('attempts in the $name store of $release, $place', ({ release, name, route, saved }) => {
   const { ids, callbackUrl, read } = saved
   let effects: string[]
   let store: ReleasedStore
@@ -58,6 +59,15 @@ describe.each(cases)('attempts in the $name store of $release', ({ release, name
   test('maintenance recovers the interrupted jobs', async () => {
     expect(await hf.maintain()).toMatchObject({ reaped: 3 })
   })
+
+  if (route.length > 0)
+    test('the recovered store reads the same after the move', { timeout: MOVE_TIMEOUT_MS }, async () => {
+      const before = await readAttempts(hf, ids)
+      await hf.close()
+      store = await moved(store, route, CLIENT_OPTIONS.namespace)
+      hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
+      expect(await readAttempts(hf, ids)).toStrictEqual(before)
+    })
 
   test('an agent repeats only the interrupted model call, and withdraws its partial answer', async () => {
     await work('agents')

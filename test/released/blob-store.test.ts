@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
 import { blobApp, connectBoth, large, NAMESPACE, readBlobs } from './blob-app.mjs'
+import { MOVE_TIMEOUT_MS, moved } from './move.ts'
 import { type ReleasedStore, STORES, storesWith } from './store.ts'
 
 type Name = `${'plain' | 'encrypted'} ${'suspended' | 'queued'}` | 'declined' | 'blocked' | 'erased' | 'asking'
@@ -19,65 +20,71 @@ interface Saved {
   readonly writtenAt: Date
 }
 
-describe.each(storesWith<Saved>('blobs'))('blobs in the $name store of $release', ({ release, name, saved }) => {
-  const { ids, read, files, writtenAt } = saved
-  const effects: string[] = []
-  const app = blobApp(holdfast, effects)
-  let folder: ServerFolder
-  let store: ReleasedStore
-  let plain: holdfast.Holdfast
-  let hf: holdfast.Holdfast
+describe.each(storesWith<Saved>('blobs'))(
+  'blobs in the $name store of $release, $place',
+  ({ release, name, route, saved }) => {
+    const { ids, read, files, writtenAt } = saved
+    const effects: string[] = []
+    const app = blobApp(holdfast, effects)
+    let folder: ServerFolder
+    let store: ReleasedStore
+    let plain: holdfast.Holdfast
+    let hf: holdfast.Holdfast
 
-  beforeAll(async () => {
-    folder = await ServerFolder.make('blobs')
-    for (const { key, bytes } of files) {
-      await fileBlobs(folder.path).put(key, bytes)
-      utimesSync(join(folder.path, key), writtenAt, writtenAt)
-    }
-    store = await STORES[name](release)
-    ;[plain, hf] = await connectBoth({ ...holdfast, fileBlobs, encryption }, store.url, folder.path, { logger: silent })
-  })
-  afterAll(async () => {
-    await Promise.all([plain?.close(), hf?.close()])
-    await Promise.all([store?.close(), folder?.remove()])
-  })
+    beforeAll(async () => {
+      folder = await ServerFolder.make('blobs')
+      for (const { key, bytes } of files) {
+        await fileBlobs(folder.path).put(key, bytes)
+        utimesSync(join(folder.path, key), writtenAt, writtenAt)
+      }
+      store = await STORES[name](release)
+      store = await moved(store, route, NAMESPACE)
+      ;[plain, hf] = await connectBoth({ ...holdfast, fileBlobs, encryption }, store.url, folder.path, {
+        logger: silent,
+      })
+    }, MOVE_TIMEOUT_MS)
+    afterAll(async () => {
+      await Promise.all([plain?.close(), hf?.close()])
+      await Promise.all([store?.close(), folder?.remove()])
+    })
 
-  const work = (...queues: string[]) => hf.runUntilEmpty({ handlers: app.handlers, queues })
-  const resultOf = (id: string) => hf.result(id, { timeout: 0 })
+    const work = (...queues: string[]) => hf.runUntilEmpty({ handlers: app.handlers, queues })
+    const resultOf = (id: string) => hf.result(id, { timeout: 0 })
 
-  test('values, errors and logs read the same as in that release', async () => {
-    expect(await readBlobs(hf, app, ids)).toMatchObject(read)
-  })
+    test('values, errors and logs read the same as in that release', async () => {
+      expect(await readBlobs(hf, app, ids)).toMatchObject(read)
+    })
 
-  test.each(['plain', 'encrypted'] as const)('jobs with %s blobs continue after maintenance', async (queue) => {
-    await plain.maintain()
-    const id = ids[`${queue} suspended`]
-    expect((await hf.list({ label: `${queue} edit` })).jobs).toMatchObject([{ id }])
-    await hf.signal(id, 'go', null)
-    await work(queue)
-    expect(await resultOf(id)).toEqual(['input', 'draft', 'note'].map(large))
-    expect(await resultOf(ids[`${queue} queued`])).toBe(large('queued'))
-    expect(effects).toEqual([])
-  })
+    test.each(['plain', 'encrypted'] as const)('jobs with %s blobs continue after maintenance', async (queue) => {
+      await plain.maintain()
+      const id = ids[`${queue} suspended`]
+      expect((await hf.list({ label: `${queue} edit` })).jobs).toMatchObject([{ id }])
+      await hf.signal(id, 'go', null)
+      await work(queue)
+      expect(await resultOf(id)).toEqual(['input', 'draft', 'note'].map(large))
+      expect(await resultOf(ids[`${queue} queued`])).toBe(large('queued'))
+      expect(effects).toEqual([])
+    })
 
-  test('a dead letter blocks its sequence until it is removed', async () => {
-    await work('ledger')
-    expect(await hf.get(ids.blocked)).toMatchObject({ state: 'waiting' })
-    await hf.remove(ids.declined)
-    await work('ledger')
-    expect(await resultOf(ids.blocked)).toBe('blocked')
-  })
+    test('a dead letter blocks its sequence until it is removed', async () => {
+      await work('ledger')
+      expect(await hf.get(ids.blocked)).toMatchObject({ state: 'waiting' })
+      await hf.remove(ids.declined)
+      await work('ledger')
+      expect(await resultOf(ids.blocked)).toBe('blocked')
+    })
 
-  test('a repeating timer fires once for its missed ticks, and stays set', async () => {
-    await work('albums')
-    expect(await hf.entity(app.album, 'daily').state()).toEqual(['tick'])
-    expect((await hf.list({ queue: 'albums', state: 'scheduled' })).jobs).toHaveLength(1)
-  })
+    test('a repeating timer fires once for its missed ticks, and stays set', async () => {
+      await work('albums')
+      expect(await hf.entity(app.album, 'daily').state()).toEqual(['tick'])
+      expect((await hf.list({ queue: 'albums', state: 'scheduled' })).jobs).toHaveLength(1)
+    })
 
-  test('a pending question and a pending erasure finish, and the store is consistent', async () => {
-    await work('albums', 'questions')
-    expect(await resultOf(ids.asking)).toBe(1)
-    expect(await hf.get(ids.erased)).toBeNull()
-    expect(await store.miscounts([NAMESPACE])).toEqual([])
-  })
-})
+    test('a pending question and a pending erasure finish, and the store is consistent', async () => {
+      await work('albums', 'questions')
+      expect(await resultOf(ids.asking)).toBe(1)
+      expect(await hf.get(ids.erased)).toBeNull()
+      expect(await store.miscounts([NAMESPACE])).toEqual([])
+    })
+  },
+)

@@ -1,4 +1,7 @@
-/** Builds an earlier release from its commit, with the dependencies that are installed now. */
+/**
+ * Builds an earlier release from its commit, with the dependencies that are installed now. Only those builds need
+ * `@jridgewell/sourcemap-codec`.
+ */
 import { execFile } from 'node:child_process'
 import { symlink } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
-const BUILD_INPUTS = ['src', 'workers', 'scripts', 'package.json', 'tsconfig.json', 'tsconfig.page.json']
+const BUILD_INPUTS = ['src', 'workers', 'scripts', 'package.json', 'tsconfig*.json', '*.config.*']
 const run = promisify(execFile)
 
 /** Returns the path of the release's `dist` inside `folder`. */

@@ -10,7 +10,7 @@ export const BULK = 40
 export const BULK_COMPLETED = 4
 
 /** Handlers push each side effect to `effects`. They await `crashPoint()` where the release's worker is killed. */
-export function crashHandlers({ defineJob, handle, handleBatch }, effects, crashPoint) {
+export function crashHandlers({ defineJob, handle, handleBatch }, effects, crashPoint, isOnRedis = false) {
   const perform = (input) => {
     effects.push(input)
     return input
@@ -28,7 +28,7 @@ export function crashHandlers({ defineJob, handle, handleBatch }, effects, crash
     handleBatch(defineJob('batch'), completeAll, { size: 3, maxWait: '1s' }),
     handle(defineJob('steps'), async ({ isSql }, ctx) => {
       await ctx.step('notify', () => ctx.enqueue('quick', 'from a step', { queue: 'idle' }))
-      const booked = await ctx[isSql ? 'transaction' : 'step']('book', () => perform('booked'))
+      const booked = await ctx[isSql && !isOnRedis ? 'transaction' : 'step']('book', () => perform('booked'))
       const winner = await Promise.race([ctx.waitFor('no', { timeout: '1h' }), ctx.waitFor('yes', { timeout: '1h' })])
       await crashPoint()
       return [booked, winner]

@@ -3,11 +3,12 @@ import * as holdfast from 'holdfast'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { silent } from '../support/silent.ts'
 import { BULK, BULK_COMPLETED, CLIENT_OPTIONS, crashHandlers, openDatabase, readJobs } from './crash-app.mjs'
+import { byQueue, MOVE_TIMEOUT_MS, moved } from './move.ts'
 import { type ReleasedStore, STORES, storesWith } from './store.ts'
 
 const cases = storesWith<{ job: holdfast.JobDetail }[]>('crash')
 
-describe.each(cases)('interrupted work in the $name store of $release', ({ release, name, saved }) => {
+describe.each(cases)('interrupted work in the $name store of $release, $place', ({ release, name, route, saved }) => {
   let store: ReleasedStore
   let hf: holdfast.Holdfast
 
@@ -23,7 +24,8 @@ describe.each(cases)('interrupted work in the $name store of $release', ({ relea
   /** Runs the jobs of a queue, and returns their side effects. */
   async function work(queue: string, options: object = {}): Promise<unknown[]> {
     const effects: unknown[] = []
-    await hf.runUntilEmpty({ handlers: crashHandlers(holdfast, effects, () => {}), queues: [queue], ...options })
+    const handlers = crashHandlers(holdfast, effects, () => {}, store.url.startsWith('redis'))
+    await hf.runUntilEmpty({ handlers, queues: [queue], ...options })
     return effects
   }
 
@@ -34,6 +36,16 @@ describe.each(cases)('interrupted work in the $name store of $release', ({ relea
   test('maintenance recovers every running job', async () => {
     expect(await hf.maintain()).toMatchObject({ reaped: saved.filter(({ job }) => job.state === 'running').length })
   })
+
+  if (route.length > 0)
+    test('the recovered store reads the same after the move', { timeout: MOVE_TIMEOUT_MS }, async () => {
+      const readSorted = async () => byQueue<{ job: holdfast.JobDetail }>(await readJobs(hf), ({ job }) => job)
+      const before = await readSorted()
+      await hf.close()
+      store = await moved(store, route, CLIENT_OPTIONS.namespace)
+      hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
+      expect(await readSorted()).toStrictEqual(before)
+    })
 
   test('only the unfinished jobs of a large claim run again', async () => {
     const unfinished = Array.from({ length: BULK }, (_, index) => index).slice(BULK_COMPLETED)

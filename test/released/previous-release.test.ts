@@ -17,7 +17,10 @@ import { archiveOfNewNamespace } from './archive-new-namespace.ts'
 import { archiveRoundTrip } from './archive-round-trip.ts'
 import { blobApp, connectBoth, importBuild, large } from './blob-app.mjs'
 import { buildRelease } from './build.ts'
+import { closedRedis } from './closed-redis.ts'
 import { BLOCKING_PARTS, PARTS } from './deploy-app.mjs'
+import { mixedChat } from './mixed-chat.ts'
+import { previousPageSuite } from './previous-page.ts'
 
 const PREVIOUS = { version: '0.8.0', commit: 'ebc863e0' }
 
@@ -265,8 +268,20 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
     expect(effects).toEqual(['draft', 'draft'])
   })
 
+  test('a chat continues with the route of one build and the worker of the other', { timeout: DEPLOYS_MS }, () =>
+    mixedChat(previousDist, CURRENT_DIST, `sqlite:${join(folder.path, 'mixed-chat.db')}`),
+  )
+
+  previousPageSuite(() => previousDist)
+
   test('a new Redis namespace admits the previous release until its archive is used', { timeout: DEPLOYS_MS }, () =>
     archiveOfNewNamespace(previousDist, CURRENT_DIST),
+  )
+
+  test(
+    'a Redis namespace that a move has closed takes no work from the previous release',
+    { timeout: DEPLOYS_MS },
+    () => closedRedis(previousDist),
   )
 
   test('a Redis store gets its archive under load, and goes back with every job', { timeout: DEPLOYS_MS }, () =>

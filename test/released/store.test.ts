@@ -2,7 +2,7 @@
  * Opens stores written by earlier releases (see `write.mjs`). Every record reads the same, the jobs of a dead worker
  * run again, and idempotency keys and limits still apply.
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import {
   type AttemptRecord,
   connect,
@@ -16,7 +16,8 @@ import {
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { failureOf } from '../support/failure-of.ts'
 import { silent } from '../support/silent.ts'
-import { type ReleasedStore, STORES } from './store.ts'
+import { byQueue, MOVE_TIMEOUT_MS, moved } from './move.ts'
+import { CASES, type ReleasedStore, STORES } from './store.ts'
 import { fromTagged } from './tagged.mjs'
 
 // Guarantees: R6.
@@ -61,14 +62,9 @@ class Crowd {
   }
 }
 
-const releases = readdirSync(new URL('.', import.meta.url), { withFileTypes: true }).flatMap((entry) =>
-  entry.isDirectory() ? [entry.name] : [],
-)
-const cases = releases.flatMap((release) =>
-  (['sqlite', 'postgres', 'redis'] as const).map((name) => ({ release, name })),
-)
+const CLIENT_OPTIONS = { logger: silent, keepCompleted: 'forever', keepCancelled: 'forever' } as const
 
-describe.each(cases)('the $name store of $release', ({ release, name }) => {
+describe.each(CASES)('the $name store of $release, $place', ({ release, name, route }) => {
   const { jobs, policies } = readSaved(release, name)
   const inLane = (...lanes: readonly string[]): readonly Saved[] => jobs.filter(({ job }) => lanes.includes(job.lane))
   const lanes = [...new Set(jobs.map(({ job }) => job.lane))]
@@ -84,11 +80,14 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     await store?.close()
   })
 
+  const keyed = jobs.filter(({ job }) => job.idempotencyKey !== null && job.lane !== 'brief')
+  const enqueueAgain = (job: JobDetail) =>
+    hf.enqueue(job.type, job.input, { queue: job.lane, idempotencyKey: job.idempotencyKey })
   const stateOf = async ({ job }: Saved): Promise<string> => (await hf.get(job.id))?.state ?? 'gone'
   const statesOf = (saved: readonly Saved[]): Promise<readonly string[]> => Promise.all(saved.map(stateOf))
 
   test('opens, and has every record with the same values', async () => {
-    hf = await connect(store.url, { logger: silent, keepCompleted: 'forever', keepCancelled: 'forever' })
+    hf = await connect(store.url, CLIENT_OPTIONS)
     const { jobs: listed } = await hf.list({ limit: 500 })
     expect(listed.map(({ id }) => id)).toEqual(jobs.map(({ job }) => job.id))
     for (const { job, attempts, logs } of jobs) {
@@ -100,10 +99,9 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
   })
 
   test('deduplicates by its idempotency keys, per namespace', async () => {
-    const keyed = jobs.filter(({ job }) => job.idempotencyKey !== null && job.lane !== 'brief')
     expect(keyed.length).toBeGreaterThan(3)
     for (const { job } of keyed) {
-      const again = await hf.enqueue(job.type, job.input, { queue: job.lane, idempotencyKey: job.idempotencyKey })
+      const again = await enqueueAgain(job)
       expect(again).toMatchObject({ id: job.id, deduplicated: true, state: job.state })
     }
     const other = await connect(store.url, { namespace: 'other', logger: silent })
@@ -127,6 +125,19 @@ describe.each(cases)('the $name store of $release', ({ release, name }) => {
     const again = await hf.enqueue('act', { do: 'work' }, { queue: 'brief', idempotencyKey: 'brief' })
     expect(again.deduplicated).toBe(false)
   })
+
+  if (route.length > 0)
+    test('reads the same after the move, and keeps its idempotency keys', { timeout: MOVE_TIMEOUT_MS }, async () => {
+      const readJob = ({ job: { id } }: Saved) => Promise.all([hf.get(id), hf.attempts(id), hf.logs(id)])
+      const readPolicies = async () => byQueue(await hf.policies(), (policy) => policy)
+      const readAll = () => Promise.all([readPolicies(), hf.stats().then(({ counts }) => counts), ...jobs.map(readJob)])
+      const before = await readAll()
+      await hf.close()
+      store = await moved(store, route, 'default')
+      hf = await connect(store.url, CLIENT_OPTIONS)
+      expect(await readAll()).toStrictEqual(before)
+      for (const { job } of keyed) expect(await enqueueAgain(job)).toMatchObject({ id: job.id, deduplicated: true })
+    })
 
   test('runs its jobs within the queue limits, with unchanged inputs', async () => {
     const full = await failureOf(

@@ -99,6 +99,16 @@ async function openPostgres(release: string): Promise<ReleasedStore> {
 /** The recount knows neither the job feed in `workflows` nor the postponed jobs in `crash`. */
 const NAMESPACES = ['default', 'other', 'features']
 
+export async function redisMiscounts(
+  server: RedisServer,
+  namespaces: readonly string[] = NAMESPACES,
+): Promise<string[]> {
+  const dumper = new Dumper(server.port)
+  const found = await Promise.all(namespaces.map(async (name) => recount(await dumper.dump(name), name)))
+  dumper.close()
+  return found.flat()
+}
+
 async function openRedis(release: string): Promise<ReleasedStore> {
   const server = await RedisServer.start()
   const client = new Redis(server.port, '127.0.0.1')
@@ -111,12 +121,7 @@ async function openRedis(release: string): Promise<ReleasedStore> {
   const before = await versions()
   return {
     url: server.url,
-    miscounts: async (namespaces = NAMESPACES) => {
-      const dumper = new Dumper(server.port)
-      const found = await Promise.all(namespaces.map(async (name) => recount(await dumper.dump(name), name)))
-      dumper.close()
-      return found.flat()
-    },
+    miscounts: (namespaces) => redisMiscounts(server, namespaces),
     refusals: async () => {
       const now = await versions()
       return now.flatMap((version, index) => (version === before[index] ? [] : [`keyspace ${version}`]))
@@ -130,12 +135,35 @@ async function openRedis(release: string): Promise<ReleasedStore> {
 
 export const STORES = { sqlite: openSqlite, postgres: openPostgres, redis: openRedis } as const
 
-/** Lists the stores that contain a scene, each with the records that its release read back. */
-export function storesWith<Saved>(scene: string): { release: string; name: keyof typeof STORES; saved: Saved }[] {
-  return readdirSync(new URL('.', import.meta.url)).flatMap((release) =>
-    (['sqlite', 'postgres', 'redis'] as const).flatMap((name) => {
-      const path = pathOf(release, `${name}-${scene}.jsonl`)
-      return existsSync(path) ? [{ release, name, saved: fromTagged(readFileSync(path, 'utf8')) as Saved }] : []
+/** The stores through which `holdfast move` takes the data before the checks continue. */
+export type Route = readonly (keyof typeof STORES | 'cluster')[]
+
+interface Case {
+  readonly release: string
+  readonly name: keyof typeof STORES
+  readonly route: Route
+  readonly place: string
+}
+
+/** The release whose stores have every scene. `HOLDFAST_MOVE_RELEASE` selects another. */
+const MOVED_RELEASE = process.env.HOLDFAST_MOVE_RELEASE ?? 'ebc863e0'
+/** Each kind of store is the start of one route and the end of one. */
+const ROUTES = { sqlite: ['postgres', 'redis', 'cluster', 'sqlite'], postgres: ['redis'], redis: ['postgres'] } as const
+
+export const CASES: readonly Case[] = readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
+  .filter((entry) => entry.isDirectory())
+  .flatMap(({ name: release }) =>
+    (['sqlite', 'postgres', 'redis'] as const).flatMap((name): Case[] => {
+      const inPlace = { release, name, route: [], place: 'in place' }
+      const route = ROUTES[name]
+      return release === MOVED_RELEASE ? [inPlace, { ...inPlace, route, place: `moved to ${route.at(-1)}` }] : [inPlace]
     }),
   )
+
+/** Lists the stores that contain a scene, each with the records that its release read back. */
+export function storesWith<Saved>(scene: string): (Case & { saved: Saved })[] {
+  return CASES.flatMap((each) => {
+    const path = pathOf(each.release, `${each.name}-${scene}.jsonl`)
+    return existsSync(path) ? [{ ...each, saved: fromTagged(readFileSync(path, 'utf8')) as Saved }] : []
+  })
 }

@@ -5,9 +5,11 @@
  */
 
 import type { LimitChange } from '../../backends/protocol/index.ts'
+import { CallSite } from '../../core/call-site.ts'
+import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { ask } from '../../core/steps/ask.ts'
-import { race } from '../../core/steps/awaited.ts'
+import { outcomeOf, race } from '../../core/steps/awaited.ts'
 import { type FailureMonitor, monitorOf } from '../../core/steps/failure-monitor.ts'
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import { guardOutput } from '../../core/values/missing-output.ts'
@@ -200,15 +202,15 @@ export class HandlerContext implements Context {
       )
   }
   get invoke(): Context['invoke'] {
-    return (...args) => this.#pending.step(() => this.#transport.steps.invoke('invoke', ...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => invoke(this.#transport.steps, 'invoke', ...args)) as Promise<never>
   }
   get invokeMany(): Context['invokeMany'] {
-    return (...args) => this.#pending.step(() => this.#transport.steps.invoke('invokeMany', ...args)) as Promise<never>
+    return (...args) => this.#pending.step(() => invoke(this.#transport.steps, 'invokeMany', ...args)) as Promise<never>
   }
   get ask(): Context['ask'] {
     return (...args) =>
       this.#pending.step(() =>
-        ask(args, (job, input) => this.#transport.steps.invoke('ask', args[0], job, input)),
+        ask(args, (job, input) => invoke(this.#transport.steps, 'ask', args[0], job, input)),
       ) as Promise<never>
   }
   get callback(): Context['callback'] {
@@ -237,3 +239,17 @@ export class HandlerContext implements Context {
 }
 
 const toDate = (epochMs: number | null): Date | null => (epochMs === null ? null : new Date(epochMs))
+
+/** A sub-job's failure is read from a checkpoint, so its error lacks the job type and the stack of the handler. */
+function invoke(steps: StepTransport, method: InvokeMethod, ...args: InvokeParameters): Promise<unknown> {
+  const site = new CallSite()
+  const [, job] = args
+  const result = steps.invoke(method, ...args)
+  // This listener runs before those of the handler. A derived promise would change the order of results.
+  outcomeOf(result).then(undefined, (error: unknown) => {
+    if (!isHoldfastError(error) || error.code !== 'INVOKE_FAILED') return
+    error.stack = site.stackOf(error)
+    Object.assign(error.details, { jobType: typeof job === 'string' ? job : (job as JobContract).type })
+  })
+  return result
+}

@@ -44,7 +44,7 @@ export class TempDirs {
 
   create(): Promise<string> {
     const created = this.#create().catch((cause: unknown) => {
-      const message = `ctx.tempDir() could not create a folder in ${tmpdir()}: ${toFailure(cause).message}. Set TMPDIR to a writable folder with free space`
+      const message = `ctx.tempDir() could not create a folder in ${tmpdir()}: ${toFailure(cause).message}. Set TMPDIR (on Windows, TEMP) to a writable folder with free space`
       throw new HoldfastError('INVALID_STATE', message, { cause, details: { path: tmpdir() } })
     })
     this.#track(created)

@@ -158,13 +158,13 @@ export class DependencyResolver {
     return this.#round !== null || this.#lastSideTask !== null
   }
 
-  /** Waits for the current round and the tasks beside it. */
+  /** Waits for the current round and the background tasks. */
   async flush(): Promise<void> {
     await this.#round
     if (this.#lastSideTask !== null) await this.#lastSideTask.then(() => this.#round)
   }
 
-  /** Runs the slow work of a postponed trigger beside the rounds, one task at a time. */
+  /** Runs the slow work of a postponed trigger in the background, one task at a time. */
   runBeside(task: () => Promise<unknown>): void {
     const done: Promise<void> = Promise.resolve(this.#lastSideTask)
       .then(task)

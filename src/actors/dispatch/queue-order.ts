@@ -5,7 +5,7 @@
  * empty queue is omitted until a hint or a *scan* of all queues finds work in it. Every poll is a scan. Stores send no
  * hints to a busy worker, so a busy worker scans far more often.
  *
- * Redis needs a call for each queue, so it scans beside the claim, and the candidates do not wait for it. The other
+ * Redis needs a call for each queue, so it scans during the claim, and the candidates do not wait for it. The other
  * stores check all queues of a claim in one step. There, a few queues are always listed, and the first position rotates.
  */
 

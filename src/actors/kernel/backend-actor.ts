@@ -298,7 +298,8 @@ export class BackendActor {
     if (type === 'queue.stats')
       return this.caller.call(type, request as Request<typeof type>, this.deadlineMs).then(withoutInternalQueues)
     // A health check should report an outage quickly instead of waiting for it to end.
-    const deadlineMs = type === 'store.health' ? Math.min(DEFAULTS.healthDeadlineMs, this.deadlineMs) : this.deadlineMs
+    const isProbe = type === 'store.health' && (request as Request<typeof type>).memoryOf === undefined
+    const deadlineMs = isProbe ? Math.min(DEFAULTS.healthDeadlineMs, this.deadlineMs) : this.deadlineMs
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
   }
 

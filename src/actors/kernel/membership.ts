@@ -31,7 +31,7 @@ export interface FleetMember extends MemberRecord {
 /** PostgreSQL commits a change after the time that it stores, so consecutive reads overlap. */
 const OVERLAP_MS = 500
 const UPDATES_PER_FULL_READ_MIN = 60
-/** Beside workers of an earlier release, a large fleet reads the full worker list less often. */
+/** While workers of an earlier release run, a large fleet reads the full worker list less often. */
 const LIST_MS_PER_WORKER = 50
 
 /** True if a worker of a release before 0.9.0 is running. Such workers have a heartbeat, but no member record. */

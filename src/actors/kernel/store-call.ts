@@ -40,7 +40,7 @@ export interface StoreContact {
   readonly lastError: HoldfastError | null
 }
 
-/** A write that failed because the store was full or read-only. */
+/** A write that failed because the store was full, read-only or moved. */
 export interface RejectedWrite {
   readonly error: HoldfastError
   readonly agoMs: number
@@ -142,7 +142,7 @@ export class StoreCaller {
       } catch (thrown) {
         const error = toStoreError(thrown)
         if (error.retryable) this.trackHeartbeatServer(type, sentAt)
-        if (error.code === 'STORE_FULL' || error.code === 'STORE_READONLY')
+        if (error.code === 'STORE_FULL' || error.code === 'STORE_READONLY' || error.code === 'STORE_MOVED')
           this.rejected = { type, error, at: clock.monotonic() }
         // The caller regroups the request. An enqueue that may have been applied must be resent as it is.
         const canRegroup = type !== 'job.enqueue' || (!mayBeDone && callOutcome(error) === 'notDone')

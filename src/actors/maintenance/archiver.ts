@@ -1,6 +1,6 @@
 /**
  * Runs the archive of a store that has one, and decides which jobs a nearly full server may delete. A worker runs it
- * beside its other maintenance, because the first round on a large store takes minutes.
+ * concurrently with its other maintenance, because the first round on a large store takes minutes.
  */
 import type { Archive, DeletionRule, OldJob } from '../../backends/archive.ts'
 import type { HoldfastError } from '../../core/errors.ts'

@@ -179,10 +179,10 @@ export class Reaper extends Actor<ReaperMessage> {
 
   private async runTask(type: ReaperTask): Promise<void> {
     if (type === 'reap') {
-      this.reapCount += 1
-      if (this.reapCount % REAPS_PER_SPACE_CHECK === 0) void this.options.checkSpace?.()
       // @guard reaper-waits-after-pause
       await this.options.afterGap()
+      this.reapCount += 1
+      if (this.reapCount % REAPS_PER_SPACE_CHECK === 0) void this.options.checkSpace?.()
       await reapExpired(this.options)
     } else if (type === 'expire') {
       await this.options.typeRetention?.run(() => this.state === 'active')

@@ -161,7 +161,7 @@ export class DevicePool {
     return picked
   }
 
-  /** The callbacks may call this pool again, so the state is read anew after each of them. */
+  /** The callbacks may call this pool again, so the state is reread after each of them. */
   #assign(): void {
     for (const request of this.#requests) {
       const devices = this.#pickFree(request.needs)

@@ -212,7 +212,7 @@ export abstract class PoolMember {
     return true
   }
 
-  /** The programs of a stopped attempt are killed before its outcome is known, so that no retry runs beside them. */
+  /** The programs of a stopped attempt are killed before its outcome is known, so that no retry overlaps them. */
   protected onReply(run: PoolRun, reply: RunReply): void {
     // The handler of a killed member may still notice that its programs have died.
     if (this.run !== run || run.state !== 'sent') return

@@ -14,6 +14,7 @@ import type {
 } from '../backend.ts'
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
+import type { Mover } from '../mover.ts'
 import {
   type LockWait,
   type MessageType,
@@ -109,6 +110,7 @@ export class PostgresBackend implements Backend {
   private readonly limitedQueues = new LimitedQueues()
   /** Shared by concurrent calls, so that health probes cannot use up the pool while a table is locked. */
   private inspection: Promise<StoreCondition> | null = null
+  private readonly moveConnections: { close(): Promise<void> }[] = []
   private isClosed = false
   /** Set once the schema is too new for this version. Every later call throws it. */
   private schemaError: HoldfastError | null = null
@@ -319,11 +321,19 @@ export class PostgresBackend implements Backend {
     return this.parts.leases?.keep(terms) ?? null
   }
 
+  async openMover(): Promise<Mover> {
+    const { options, runner } = this.parts
+    const { PostgresMoveAccess } = await import('./move/access.ts')
+    const access = await PostgresMoveAccess.open(options.location, options, runner)
+    this.moveConnections.push(access)
+    return access.mover
+  }
+
   async close(): Promise<void> {
     this.isClosed = true
     this.parts.finishNotifications.close()
     await Promise.all([this.parts.leases?.close(), this.parts.wake.close()])
-    await this.parts.db.close()
+    await Promise.all([this.parts.db, ...this.moveConnections].map((each) => each.close()))
   }
 }
 

@@ -53,7 +53,7 @@ export class Runner {
   constructor(
     private readonly db: Database,
     private readonly statements: Statements,
-    private readonly ns: number,
+    readonly ns: number,
   ) {
     this.lockedItems = new LockedItems(db.wiring)
   }

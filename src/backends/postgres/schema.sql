@@ -14,7 +14,10 @@ CREATE TABLE holdfast.namespace (
   namespace_id integer GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   name text COLLATE "C" NOT NULL UNIQUE,
   -- Unique across databases, so `enqueueTx` can detect a transaction on another database.
-  mark uuid NOT NULL UNIQUE DEFAULT gen_random_uuid()
+  mark uuid NOT NULL UNIQUE DEFAULT gen_random_uuid(),
+  -- The namespace's part in `holdfast move`. While it is closed, triggers reject writes (see move/guards.ts).
+  move_mark text,
+  is_closed boolean NOT NULL DEFAULT false
 );
 
 -- Unfinished jobs. Finishing a job deletes its row, which keeps this table small. Dead rows are therefore normal here,

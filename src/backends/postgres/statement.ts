@@ -181,12 +181,16 @@ export function valuesFor(
     values.push(Array.isArray(value) ? arrayLiteral(value) : encode(value, type))
   }
   for (const { name, type } of statement.rows) {
-    const isBytes = type === 'value_bytes'
-    const field = isBytes ? name.slice(0, -'_bytes'.length) : name
-    const items = rows.map((row) => encode(row[field], type))
-    const mayBeLong = allowsBinary && type.startsWith('value')
-    const binary = mayBeLong ? BinaryArray.ifLong(isBytes ? 'bytea' : 'text', items as Elements) : null
-    values.push(binary ?? column(items))
+    const field = type === 'value_bytes' ? name.slice(0, -'_bytes'.length) : name
+    values.push(columnValues(rows, field, type, allowsBinary))
   }
   return values
+}
+
+/** Builds the array parameter for one field of a batch. `type` is a type of the `rows` header. */
+export function columnValues(rows: readonly Row[], field: string, type: string, allowsBinary: boolean): unknown {
+  const items = rows.map((row) => encode(row[field], type))
+  const mayBeLong = allowsBinary && type.startsWith('value')
+  const binary = mayBeLong ? BinaryArray.ifLong(type === 'value_bytes' ? 'bytea' : 'text', items as Elements) : null
+  return binary ?? column(items)
 }

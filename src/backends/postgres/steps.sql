@@ -171,11 +171,13 @@ RETURNING input.i, clock.now
 
 -- name: signal_find
 -- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
--- signals.
---! rows: id text, key text
+-- signals. A job that came from another store has the key's `digest` instead.
+--! rows: id text, key text, digest text
 SELECT
   -- `OFFSET 0` keeps the planner from hashing the whole table.
-  EXISTS (SELECT FROM holdfast.job_signal WHERE job_seq = job.seq AND key = input.key OFFSET 0)::integer AS is_known,
+  EXISTS (
+    SELECT FROM holdfast.job_signal WHERE job_seq = job.seq AND key = ANY (ARRAY[input.key, input.digest]) OFFSET 0
+  )::integer AS is_known,
   inbox.waiting,
   inbox.bytes
 FROM :input_rows
@@ -189,15 +191,15 @@ CROSS JOIN LATERAL (
 -- name: signal_finished
 -- For a signal to a finished job. Returns the given `key` if the job has already received that signal, and the keys of
 -- the job's replays, oldest first, to which the caller can forward it.
---! rows: id text, key text
+--! rows: id text, key text, digest text
 SELECT input.id, entry.key
-FROM unnest(:rows) AS input (id, key)
+FROM unnest(:rows) AS input (id, key, digest)
 CROSS JOIN LATERAL (
   SELECT archived.key
   FROM holdfast.archive AS archive
   CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (key text)
   -- The key of a replay starts with `>`.
-  WHERE (left(archived.key, 1) = '>' OR archived.key = input.key) AND @archive_by_id(input)
+  WHERE (left(archived.key, 1) = '>' OR archived.key IN (input.key, input.digest)) AND @archive_by_id(input)
 ) AS entry
 
 -- name: signal_forward

@@ -177,7 +177,7 @@ export interface Claim extends DeadRetention {
   /** The queues to claim from, in order. Paused queues return no jobs. */
   readonly queues: readonly string[]
   /**
-   * Other queues to check for work beside the claim, which takes no jobs from them. If this is set, even to an empty
+   * Other queues to check for work during the claim, which takes no jobs from them. If this is set, even to an empty
    * list, `queues` probably have work. Only for a store with `scansBesideClaims`.
    */
   readonly scan?: readonly string[]

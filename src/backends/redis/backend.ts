@@ -9,6 +9,7 @@ import type { Backend, BackendOptions, HintListener, HintSubscription, LeaseTrac
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { type LeaseThread, openLeaseThread } from '../lease/lease-thread.ts'
+import type { Mover } from '../mover.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { openServers } from './connection/connect.ts'
 import type { RedisLocation } from './connection/location.ts'
@@ -157,6 +158,11 @@ export class RedisBackend implements Backend {
 
   keepLeases(terms: LeaseTerms): LeaseTracking | null {
     return this.parts.leases?.keep(terms) ?? null
+  }
+
+  async openMover(): Promise<Mover> {
+    const { RedisMover } = await import('./move/mover.ts')
+    return new RedisMover(this.parts.store)
   }
 
   async close(): Promise<void> {

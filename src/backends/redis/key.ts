@@ -8,6 +8,7 @@ import type { LuaScript } from '../../lua/script.ts'
 
 const PREFIX = 'hf:'
 
+export const namespaceKey = (namespace: string, role: string): string => `${PREFIX}{${namespace}}:${role}`
 /** The queues of the namespace. */
 export const registryKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.queues}`
 /** The topics of the namespace. */

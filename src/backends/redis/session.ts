@@ -20,7 +20,7 @@ import type { LuaScript } from '../../lua/script.ts'
 import { replyWordOf } from './connection/errors.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './connection/servers.ts'
 import { DependencyQueues } from './dependencies/dependency-queues.ts'
-import { namespaceKeys, QueueKeys, registryKey } from './key.ts'
+import { namespaceKey, namespaceKeys, QueueKeys, registryKey } from './key.ts'
 import { listOf, numberOf } from './reply.ts'
 
 /** The maximum jobs and bytes per script call. See `docs/internals/decisions/0007-redis-batches.md` for the measurements. */
@@ -93,6 +93,11 @@ export class RedisSession {
   /** Records that the queue is a topic. A topic never becomes a plain queue again. */
   markTopic(queue: string): void {
     if (!this.isTopic(queue)) this.keysByQueue.set(queue, new QueueKeys(this.namespace, queue, true))
+  }
+
+  /** Call this after deleting all data of the namespace. */
+  forgetTopics(): void {
+    this.keysByQueue.clear()
   }
 
   /** Returns whether the queue is a topic, querying Redis unless that is already known. */
@@ -266,3 +271,8 @@ export const chunksOf = <T>(
   count: number,
   sizeOf: (item: T) => number = () => 0,
 ): readonly (readonly T[])[] => inChunks(items, sizeOf, { count, size: BATCH.bytes })
+
+export async function isClosedByMove({ servers, namespace }: RedisSession): Promise<boolean> {
+  const key = namespaceKey(namespace, Key.closed)
+  return (await servers.command('EXISTS', key, [key])) === 1
+}

@@ -69,7 +69,7 @@ export class RedisStore {
   private readonly trim: Trim
   readonly archive: RedisArchive
   private readonly inspector: Inspector
-  private readonly context: HandlerContext
+  readonly context: HandlerContext
   private readonly claimListener: ClaimListener
 
   constructor(

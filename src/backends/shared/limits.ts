@@ -17,7 +17,7 @@ export interface Bucket {
 export const FULL_BUCKET: Bucket = { debt: 0, at: 0 }
 
 /** SQL stores close the enqueue rate limiter of a topic with a bucket that has this time. */
-const CLOSED_AT = 8_640_000_000_000_000
+export const CLOSED_AT = 8_640_000_000_000_000
 
 /** A small step back of the clock refills nothing. After a larger one, the bucket's age is unknown and it is full. */
 function debtAt({ limit }: RateLimit, { debt, at }: Bucket, now: number): number {

@@ -15,6 +15,7 @@ import type {
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import { LeaseTables } from '../lease/lease-tables.ts'
+import type { Mover } from '../mover.ts'
 import { isJobHint, type MessageType, type Reply, type Request } from '../protocol/index.ts'
 import { FinishListeners, jobHintsOf, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
@@ -70,6 +71,7 @@ export class SqliteBackend implements Backend {
     post: (message) => this.thread?.post(message),
     isReady: () => this.thread !== null,
   })
+  private readonly moveConnections: { close(): void }[] = []
   private isClosed = false
 
   private constructor(private readonly options: SqliteBackendOptions) {
@@ -203,9 +205,17 @@ export class SqliteBackend implements Backend {
     return isPossible ? this.leaseTables.open(terms) : null
   }
 
+  async openMover(): Promise<Mover> {
+    const { SqliteMoveAccess } = await import('./move/access.ts')
+    const access = new SqliteMoveAccess(this.options)
+    this.moveConnections.push(access)
+    return access.mover
+  }
+
   /** Finishes the calls in flight, checkpoints the WAL and stops the threads. */
   async close(): Promise<void> {
     this.isClosed = true
+    for (const connection of this.moveConnections.splice(0)) connection.close()
     // Close the reader first. The last connection deletes the WAL file, and a read-only connection cannot do that.
     await this.longReads?.close()
     await this.thread?.close()

@@ -12,8 +12,12 @@
 
 -- name: deduplication_lock
 -- Returns the key if another transaction has locked it. That never happens, because SQLite has a single writer.
-SELECT :name AS name
-WHERE 0
+-- The write happens only in a namespace that `holdfast move` has closed, where a trigger rejects it. Otherwise, a job
+-- that will never finish here would make every later enqueue of its key a silent duplicate.
+UPDATE holdfast_deduplication
+SET senders = senders
+WHERE (SELECT is_closed FROM holdfast_namespace WHERE namespace_id = :ns) AND namespace_id = :ns AND name = :name
+RETURNING name
 
 -- name: deduplication_try_lock
 -- Returns the key if another transaction has locked it. That never happens, because SQLite has a single writer.

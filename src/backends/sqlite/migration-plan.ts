@@ -1,7 +1,7 @@
 /** The SQLite side of `migrate()`: a dry run that returns the SQL, and an upgrade that the user has asked for. */
 import { existsSync } from 'node:fs'
 import { isBreakingUpgrade, lastVersion, type Migration } from '../sql/migration.ts'
-import { Connection, type Environment, MEMORY_PATH } from './connection/connection.ts'
+import { blockThread, Connection, type Environment, MEMORY_PATH } from './connection/connection.ts'
 import { loadDriver } from './connection/driver.ts'
 import { storeError } from './connection/errors.ts'
 import { changesSql, pendingMigrations, readSchemaFiles } from './migrate.ts'
@@ -32,10 +32,9 @@ export function planMigration(path: string): MigrationPlan {
  */
 export function applyBreakingUpgrade(path: string, { clock, random, timeoutMs, isForced }: UpgradeOptions): void {
   if (!isBreakingUpgrade(readSchemaFiles(), planMigration(path).missing)) return
-  const pause = (durationMs: number): void =>
-    void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs)
+  const environment = { clock, random, pause: blockThread }
   // Opening a connection migrates the file.
-  new Connection({ path, isMigrationForced: isForced, busyDeadlineMs: timeoutMs }, { clock, random, pause }).close()
+  new Connection({ path, isMigrationForced: isForced, busyDeadlineMs: timeoutMs }, environment).close()
 }
 
 type UpgradeOptions = Omit<Environment, 'pause'> & { readonly timeoutMs: number; readonly isForced: boolean }

@@ -11,7 +11,10 @@
 -- All namespaces share the tables. A table without `namespace_id` belongs to the namespace of its job or stream.
 CREATE TABLE holdfast_namespace (
   namespace_id INTEGER PRIMARY KEY,
-  name TEXT NOT NULL UNIQUE
+  name TEXT NOT NULL UNIQUE,
+  -- The namespace's part in `holdfast move`. While it is closed, triggers reject writes (see move/guards.ts).
+  move_mark TEXT,
+  is_closed INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
 -- Unfinished jobs. Finishing a job deletes its row, which keeps this table small.

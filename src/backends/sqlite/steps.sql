@@ -126,9 +126,9 @@ WHERE seq = :seq
 
 -- name: signal_find
 -- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
--- signals.
+-- signals. A job that came from another store has the key's `digest` instead.
 SELECT
-  EXISTS (SELECT 1 FROM holdfast_job_signal WHERE job_seq = @seq_of_id AND key = :key) AS is_known,
+  EXISTS (SELECT 1 FROM holdfast_job_signal WHERE job_seq = @seq_of_id AND key IN (:key, :digest)) AS is_known,
   count(*) AS waiting,
   coalesce(sum(octet_length(value)), 0) AS bytes
 FROM holdfast_job_signal
@@ -140,7 +140,7 @@ WHERE job_seq = @seq_of_id AND name IS NOT NULL
 SELECT :id AS id, key
 FROM holdfast_job_signal
 WHERE job_seq = (SELECT seq FROM holdfast_archive WHERE namespace_id = :ns AND id = :id)
-  AND (number < 0 OR key = :key)
+  AND (number < 0 OR key IN (:key, :digest))
 ORDER BY number DESC
 
 -- name: signal_forward

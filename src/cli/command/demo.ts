@@ -9,6 +9,7 @@ import { dirname, resolve } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { type Holdfast, isHoldfastError, type Stats } from '../../index.ts'
+import { MODULE_URL } from '../../worker-file.ts'
 import { type Command, type CommandContext, type ExitCode, openStore, storeUrl } from '../command.ts'
 import { reportJob, type ScanInput } from '../demo/definitions.ts'
 import { type DemoContext, demoHandlers } from '../demo/handlers.ts'
@@ -30,7 +31,7 @@ const PROGRESS_POLL_MS = 150
 const SLOTS = Math.min(8, Math.max(4, 2 * availableParallelism()))
 const STOP_DEADLINE = '2s'
 const REPORT_TIMEOUT = '10m'
-const PACKAGE_ROOT = fileURLToPath(new URL('../../../..', import.meta.url))
+const PACKAGE_ROOT = fileURLToPath(new URL('../..', MODULE_URL))
 
 export const demoCommand: Command = {
   name: 'demo',

@@ -7,6 +7,7 @@ import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { lstat, opendir } from 'node:fs/promises'
 import { type EnqueueRequest, type Handler, type Holdfast, handle, inThread, type JobContext } from '../../index.ts'
+import { MODULE_URL } from '../../worker-file.ts'
 import {
   DELAY_MS,
   delayedJob,
@@ -44,8 +45,8 @@ export const demoHandlers: readonly Handler<DemoContext>[] = [
   handle(reportJob, (_input, { context, queue, signal }: JobContext<DemoContext>) =>
     makeReport(context.store, queue, signal),
   ),
-  inThread(fileJob, new URL('./digest-file.js', import.meta.url)),
-  inThread(poisonJob, new URL('./poison.js', import.meta.url)),
+  inThread(fileJob, new URL('./cli/demo/digest-file.js', MODULE_URL)),
+  inThread(poisonJob, new URL('./cli/demo/poison.js', MODULE_URL)),
 ]
 
 async function scan(input: ScanInput, { context, queue, signal }: JobContext<DemoContext>): Promise<ScanOutput> {

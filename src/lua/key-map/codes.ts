@@ -138,8 +138,8 @@ export const ScheduleQuery = { DUE: 'd', ALL: 'a', BY_ID: 'n' } as const
 export const PartitionAge = { OLD: 'o', CURRENT: '' } as const
 export const GroupAction = { LEASE: 'hold', RELEASE: 'free', ACK: 'ack', SEEK: 'seek', SET_CRASHES: 'record' } as const
 
-/** The first word of the error that makes the client repeat a call with the dependency variant. */
-export const ScriptError = { HAS_DEPENDENCIES: 'HOLDFAST_LINKED' } as const
+/** The first word of an error. HAS_DEPENDENCIES makes the client repeat the call with the dependency variant. */
+export const ScriptError = { HAS_DEPENDENCIES: 'HOLDFAST_LINKED', MOVED: 'HOLDFAST_MOVED' } as const
 
 /** In Lua, each is true or false: whether the program was built with that field of the loader's `Variant`. */
 export const Variant = {

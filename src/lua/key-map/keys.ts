@@ -116,6 +116,16 @@ export const Key = {
   schedule_checks: 'schedule_looks', // sorted set: `ScheduleCheck` members, by next check time
   schedule_jobs: 'schedule_jobs', // hash: `<revision> <schedule id>` to the jobs of a tick, until they are enqueued
   streams: 'streams', // hash: stream name to `StreamRecord`
+
+  // `holdfast move`. The first two exist under every hash tag. See blocked_keys.lua for the last four.
+  closed: 'closed', // string: the text of the mark, while writes are rejected
+  move_version: 'move_version', // string: orders the changes of the mark, so that a late one is ignored
+  move_mark: 'move_mark', // string: `<a Flag: whether it is closed><text>`
+  move_slots: 'move_slots', // sorted set: the queues and stream partitions that a move has closed
+  closed_feed: 'closed_feed', // sorted set: the namespace's `feed`, while it is closed
+  closed_streams: 'closed_streams', // hash: `streams`, while the namespace is closed
+  closed_schedule_jobs: 'closed_schedule_jobs', // hash: `schedule_jobs`, while the namespace is closed
+  closed_step_index: 'closed_stepped', // sorted set: a queue's `step_index`, while it is closed
 } as const
 
 /** The keys that can hold a part of a job. A script that finishes or deletes jobs declares them as `JOB_KEYS`. */

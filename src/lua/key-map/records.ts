@@ -80,6 +80,14 @@ export const Time = {
 /** The flags are added to `Meta.SEQUENCE`. An enqueue reads that counter anyway, so they cost other queues nothing. */
 export const Sequence = { DIGITS: 14, MAX: 99_999_999_999_999, RATE_LIMITER_FLAG: 1e15, FEED_MOVES_FLAG: 2e15 } as const
 
+/** Makes the counters of a closed queue invalid (see move_slot.lua). The offset exceeds all flags of a `Sequence`. */
+export const Closed = {
+  SEQUENCE_OFFSET: 4e15,
+  COUNT_PREFIX: '+0', // readers still get the same number, but `Counter.is_integer` rejects it
+  TEXT: 'closed',
+  original: capture('^%+0(.*)$'),
+}
+
 /** The first letter of a payload, output or other application value. */
 export const Encoding = { JSON: 'j', BYTES: 'b', UNDEFINED: 'u' } as const
 

@@ -12,6 +12,7 @@ local SECONDARY_SETS = { Key.scheduled, Key.retrying, Key.waiting_index, Key.dea
 -- Fails for a value that HINCRBY would reject.
 local function check_counter(text)
   if #text <= Counter.LENGTH_MAX and Counter.is_integer(text) then return end
+  if Closed.original(text) then error({ err = ScriptError.MOVED .. ' the queue is closed' }) end
   error({ err = 'HOLDFAST_DAMAGED a counter of the queue is not a number' })
 end
 

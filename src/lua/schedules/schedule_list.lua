@@ -1,7 +1,7 @@
 -- Lists schedules: those that are due (earliest first), all of them (by id), or those with the given ids.
 -- It also reports pending jobs, which a schedule has fired but no process has enqueued yet. The caller enqueues them.
 --
---! keys: schedules schedule_ids schedule_checks schedule_jobs
+--! keys: schedules schedule_ids schedule_checks schedule_jobs closed
 --! args:
 --!   kind   a `ScheduleQuery`
 --!   after  when listing all, the id to start after, or empty
@@ -40,6 +40,8 @@ else
   end
 end
 
+-- In a namespace that a move has closed, `Key.schedule_jobs` is a string (see blocked_keys.lua).
+local checks_pending = kind ~= ScheduleQuery.ALL and #ids > 0 and redis.call('EXISTS', Key.closed) == 0
 local schedules = {}
 for _, id in ipairs(ids) do
   local record = redis.call('HGET', Key.schedules, id)
@@ -47,7 +49,7 @@ for _, id in ipairs(ids) do
     table.insert(schedules, { id, record })
     -- A schedule cannot fire again while the jobs of its current revision are pending.
     local jobs_name = ScheduleRecord.revision(record) .. ' ' .. id
-    local is_blocked = kind ~= ScheduleQuery.ALL and redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1
+    local is_blocked = checks_pending and redis.call('HEXISTS', Key.schedule_jobs, jobs_name) == 1
     if is_blocked then table.insert(pending_names, jobs_name) end
   end
 end

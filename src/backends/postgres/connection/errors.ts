@@ -7,6 +7,7 @@
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import { isError } from '../../../core/values/type-checks.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
+import { storeMoved } from '../../mover.ts'
 import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
 /**
@@ -107,6 +108,8 @@ const RULES_BY_SQLSTATE: Readonly<Record<string, StateRule>> = {
   XX002: rule('STORE_CORRUPT', 'rolledBack', 'has a corrupt index; REINDEX it, and check its disk and its log'),
 }
 
+/** The SQLSTATE of `reject_closed`. */
+const CLOSED_BY_MOVE = 'HF001'
 const STALE_PLAN = rule('STORE_BUSY', 'conflict', 'has a cached plan for tables that have since changed')
 /**
  * The unique index that allows one started job per partition. Two claims violate it if a late commit made them see
@@ -234,6 +237,7 @@ const NOT_SENT = /not queryable|Cannot use a pool after|timeout exceeded when tr
 export function classifyError(thrown: unknown, server: string, stage: Stage): ClassifiedError {
   const defaults = { isDiscarded: true, isConflict: false, isUnnamedOnly: false, isCrash: false }
   if (isHoldfastError(thrown)) return { ...defaults, error: thrown }
+  if (sqlStateOf(thrown) === CLOSED_BY_MOVE) return { ...defaults, isDiscarded: false, error: storeMoved() }
   if (isServerError(thrown)) return classifyServerError(thrown, server, stage)
   const error = toError(thrown)
   if (stage === 'connect') return { ...defaults, error: cannotConnect(server, error) }

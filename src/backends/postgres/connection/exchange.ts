@@ -25,6 +25,8 @@ export interface Prepared {
    * statements, and no rows are returned for them.
    */
   readonly isOnce?: boolean
+  /** Whether the server must not keep this single statement. Unlike with `isOnce`, it can share a round trip. */
+  readonly isUnnamed?: boolean
   /** Whether the statement sets its own lock timeout. It is not retried when that expires. */
   readonly hasLockTimeout?: boolean
 }

@@ -1,22 +1,23 @@
 /**
  * Options for a store on the application's pool. The type is public, so this file does not import the driver's types.
  */
+import type { Unset } from '../../../core/options/unset.ts'
 
 /** Options for connecting with a `pg` pool. They correspond to the URL parameters of the same names. */
 export interface PoolOptions {
   /** The schema that contains Holdfast's tables. Default `holdfast`. */
-  readonly schema?: string
+  readonly schema?: string | Unset
   /** Set this if the pool connects through a transaction pooler, such as PgBouncer in transaction mode. */
-  readonly pooler?: 'transaction'
+  readonly pooler?: 'transaction' | Unset
   /**
    * A URL for the LISTEN connection that receives notifications of new jobs, or `false` to rely on polling. By default,
    * Holdfast opens one extra connection with the pool's settings.
    */
-  readonly listen?: string | false
+  readonly listen?: string | false | Unset
   /** Set to `false` to stop notifying other processes of new jobs. Default `true`. */
-  readonly notify?: boolean
+  readonly notify?: boolean | Unset
   /** Set to `false` to prevent Holdfast from creating or changing tables. Default `true`. */
-  readonly migrate?: boolean
+  readonly migrate?: boolean | Unset
   /** @deprecated This option has no effect. */
-  readonly batchLease?: number | boolean
+  readonly batchLease?: number | boolean | Unset
 }

@@ -124,7 +124,7 @@ export class StatementQueue {
     return {
       text: statement.text,
       values: values as unknown[],
-      ...(this.parts.isPooled || statement.isOnce === true ? {} : { name: preparedName(statement) }),
+      ...(this.parts.isPooled || statement.isOnce || statement.isUnnamed ? {} : { name: preparedName(statement) }),
       ...(mode === 'array' ? { rowMode: 'array' as const } : {}),
     }
   }

@@ -12,7 +12,7 @@ import { unlessLocked } from '../../sql/skip-locked.ts'
 import type { Runner } from '../runner.ts'
 import { advanceDeferred } from '../sequences/deferred.ts'
 
-function* releaseAll(): Plan<readonly JobId[]> {
+export function* releaseAll(): Plan<readonly JobId[]> {
   const [work] = yield* read<{ has_keys: number; sequence_queues: string }>('deferred_work', [{}])
   const followUps = work?.has_keys === 1 ? yield* unlessLocked('release debounced jobs', releaseDeferred) : null
   return [...(followUps ?? []), ...(yield* advanceDeferred(JSON.parse(work?.sequence_queues ?? '[]')))]

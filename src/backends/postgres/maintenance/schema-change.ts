@@ -63,6 +63,8 @@ export interface SchemaChangeOptions {
   readonly schema: string
   /** The time limit for getting the locks, over all tries. */
   readonly timeoutMs: number
+  /** Makes an error name `holdfast move` instead of a migration. */
+  readonly isMove?: boolean
 }
 
 export class SchemaChange {
@@ -133,7 +135,8 @@ export class SchemaChange {
   private blockedBy({ pid, table }: Holder): HoldfastError {
     const { server } = this.options.db.facts
     const holder = pid === null ? 'a prepared transaction' : `a transaction of the session with pid ${pid}`
-    const message = `PostgreSQL at ${server}: the migration timed out because ${holder} is still using ${table}; migrate again after that transaction, such as a backup or a report, has finished`
+    const [task, verb] = this.options.isMove ? ['move', 'move'] : ['migration', 'migrate']
+    const message = `PostgreSQL at ${server}: the ${task} timed out because ${holder} is still using ${table}; ${verb} again after that transaction, such as a backup or a report, has finished`
     return new HoldfastError('STORE_BUSY', message, { details: { outcome: 'notDone', server } })
   }
 

@@ -102,6 +102,7 @@ export class Undated {
   private moveBatch(): Promise<string | null> {
     const text = `WITH batch AS MATERIALIZED (
       SELECT stored.ctid AS row_id, stored.id FROM holdfast.archive AS stored WHERE stored.expiry_day = 0 AND stored.id > $1::text
+        AND stored.namespace_id <> ALL (ARRAY(SELECT namespace_id FROM holdfast.namespace WHERE is_closed))
       ORDER BY stored.id LIMIT ${BATCH} FOR UPDATE SKIP LOCKED
     ),
     moved AS (

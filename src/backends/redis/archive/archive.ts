@@ -200,7 +200,7 @@ export class RedisArchive implements Archive {
   }
 
   /** Returns whether the archive is on. If so, earlier releases can no longer connect (see keyspace.ts). */
-  private readonly confirmOn = async (): Promise<boolean> => {
+  readonly confirmOn = async (): Promise<boolean> => {
     const key = keyspaceKey(this.session.namespace)
     if ((await this.get(key)) === null && (await this.state()) === 'on') {
       // A worker that has outlived a loss of the server's data does not store its version again.

@@ -1,5 +1,6 @@
 /** Store options for use with a caller's ioredis client. These types are public, so they do not import the driver's. */
 import { invalidArgument } from '../../../core/errors.ts'
+import type { Unset } from '../../../core/options/unset.ts'
 
 /** The durability of a managed host that persists writes by its own means, which the server cannot report. */
 export type HostDurability = 'everysec' | 'always' | 'replicated'
@@ -10,16 +11,16 @@ export const REPLICAS_MAX = 100
 /** Options for connecting with an ioredis client. With a URL, the same options are query parameters. */
 export interface ClientOptions {
   /** The number of replicas that must confirm a write before it succeeds. Default 0. */
-  readonly waitReplicas?: number
+  readonly waitReplicas?: number | Unset
   /**
    * Allows connecting to a server that evicts keys when its memory is full. Such a server can lose jobs. Default false.
    */
-  readonly allowEviction?: boolean
+  readonly allowEviction?: boolean | Unset
   /**
    * The durability that your Redis provider guarantees for acknowledged writes. Default: derived from the server's AOF
    * settings.
    */
-  readonly durability?: HostDurability
+  readonly durability?: HostDurability | Unset
 }
 
 const OPTIONS = new Set(['waitReplicas', 'allowEviction', 'durability'])

@@ -8,6 +8,7 @@ import { type ErrorCode, HoldfastError } from '../../../core/errors.ts'
 import { isError } from '../../../core/values/type-checks.ts'
 import { ScriptError } from '../../../lua/key-map/codes.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
+import { storeMoved } from '../../mover.ts'
 import { type CertificateProblem, certificateProblem } from '../../shared/connection-errors.ts'
 
 interface ReplyRule {
@@ -95,6 +96,7 @@ function withoutArguments(error: Error): Error {
 
 /** Converts an error reply from the server. */
 export function replyError(error: Error, server: string): HoldfastError {
+  if (errorPrefixOf(error.message) === ScriptError.MOVED) return storeMoved()
   const { code, outcome, advice } = ruleOf(error.message)
   return new HoldfastError(code, `Redis at ${server} ${advice} (${error.message})`, {
     details: { outcome, server, reply: errorPrefixOf(error.message), said: error.message },

@@ -4,6 +4,7 @@
  */
 
 import { HoldfastError } from '../../../core/errors.ts'
+import { withClosedKey } from '../../../lua/closed-guard.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import { replyWordOf } from './errors.ts'
 import { KEYS_AND_ARGUMENTS_MAX, packArguments, unpackingVariant } from './packed-arguments.ts'
@@ -21,7 +22,7 @@ export interface ScriptCall {
 }
 
 export function runScript(connection: ReconnectingConnection, call: ScriptCall): Promise<RedisReply> {
-  const { keys } = call
+  const keys = call.script.isGuarded ? withClosedKey(call.keys) : call.keys
   const isPacked = keys.length + call.args.length > KEYS_AND_ARGUMENTS_MAX
   const script = isPacked ? unpackingVariant(call.script) : call.script
   const args = isPacked ? packArguments(call.args, keys.length) : call.args

@@ -10,7 +10,7 @@ import type { RedisSession } from '../session.ts'
  * The field of a key in the `dedupe` hash. Unique and debounced jobs share their keys, and throttles have their own. A
  * job type contains no line feed, so the parts are unambiguous.
  */
-const dedupeField = (kind: Deduplication['kind'], type: string, key: string): string =>
+export const dedupeField = (kind: Deduplication['kind'], type: string, key: string): string =>
   `${kind === 'throttle' ? RuleKind.THROTTLE : RuleKind.UNIQUE}\n${type}\n${key}`
 
 /** Encodes `<kind><period or wait> <max wait> <sender>`. Only a debounce has the last two, but their spaces remain. */

@@ -116,7 +116,7 @@ export async function notifyChildren(
   return { outcomes, ...session.dependencyQueues.takeFinished() }
 }
 
-const POLICIES: Readonly<Record<ParentPolicy, string>> = {
+export const POLICIES: Readonly<Record<ParentPolicy, string>> = {
   cancel: OnParentFailure.CANCEL,
   run: OnParentFailure.RUN,
   wait: OnParentFailure.WAIT,

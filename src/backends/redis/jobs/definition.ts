@@ -19,10 +19,15 @@ type Options = Partial<Pick<JobDefinition, FieldsWith<{ redis: object }>>> & {
   readonly deduplication?: StoredJob['deduplication']
 }
 
-const OPTIONS = JOB_FIELD_LIST.flatMap(([name, { redis }]) => (redis === 'separate' ? [] : [{ name, ...redis }]))
+const OPTIONS = JOB_FIELD_LIST.flatMap(([name, { redis }]) =>
+  redis === 'separate' ? [] : [{ name: name as keyof Packable, ...redis }],
+)
+
+type Packable = Pick<JobDefinition, FieldsWith<{ redis: object }> | 'type' | 'payload' | 'steps'> &
+  Pick<Options, 'deduplication'>
 
 /** Returns the options line, which is empty for a job that has only defaults. */
-function packOptions(job: JobDefinition): string {
+function packOptions(job: Packable): string {
   let options: Record<string, unknown> | null = null
   for (const { name, default: omitted } of OPTIONS) {
     if (job[name] === omitted) continue
@@ -41,9 +46,9 @@ function packOptions(job: JobDefinition): string {
   return options === null ? '' : JSON.stringify(options)
 }
 
-/** Encodes the definition without its header line, which the script adds. */
-export function packDefinition(job: JobDefinition): string | PrefixedBytes {
-  return valueArgument(job.payload, `${job.type}\n${packOptions(job)}\n`)
+/** An enqueue omits the header line, which its script adds. */
+export function packDefinition(job: Packable, header = ''): string | PrefixedBytes {
+  return valueArgument(job.payload, `${header}${job.type}\n${packOptions(job)}\n`)
 }
 
 /** Encodes the spec that `enqueue_batch.lua` decodes. It is empty for a job that is queued now at priority 0. */
@@ -122,5 +127,6 @@ export function unpackDefinition(bytes: Buffer): StoredDefinition {
   const claimed = unpackClaimed(bytes)
   const header = bytes.toString('latin1', 0, bytes.indexOf(NEWLINE))
   const [, sequence = 0, priority = 0] = header.split(' ').map(Number)
-  return { ...claimed, sequence, priority }
+  // A spread here was the largest single cost of reading jobs for a move.
+  return Object.assign(claimed, { sequence, priority })
 }

@@ -71,7 +71,7 @@ interface JobIdentity {
 const COLUMN = { definition: 0, run: 1, failure: 5, output: 7, progress: 8, history: 9, ringCount: 10, omitted: 13 }
 
 /** Returns the row as `job_read.lua` would return it if the job were not archived. */
-function mergeArchived(reply: RedisReply, values: Values, kinds: string, bytesMax = Infinity): RedisReply {
+export function mergeArchived(reply: RedisReply, values: Values, kinds: string, bytesMax = Infinity): RedisReply {
   const row = [...listOf(reply)]
   const wanted = (name: string): Buffer | undefined => (kinds.includes(name.charAt(0)) ? values.get(name) : undefined)
   const [input, output] = [ValueKind.INPUT, ValueKind.OUTPUT].map(wanted).map((value) => {
@@ -90,7 +90,7 @@ function mergeArchived(reply: RedisReply, values: Values, kinds: string, bytesMa
   return row
 }
 
-function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
+export function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly RedisReply[]): JobView {
   const [definition, runReply, waitingState, dueTime, lease, failure, terms, output, progress] = reply
   const [history, laterAttemptCount, dependencies, followedReply, omitted, awaitedReply] = reply.slice(COLUMN.history)
   const runText = optionalText(runReply)

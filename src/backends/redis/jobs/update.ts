@@ -112,7 +112,7 @@ export async function logs(session: RedisSession, { queries }: Request<'job.logs
   return { logs: logsByQuery }
 }
 
-function parseLog(text: string | null, { id, after, limit }: LogQuery): readonly StoredLogLine[] {
+export function parseLog(text: string | null, { id, after, limit }: LogQuery): readonly StoredLogLine[] {
   if (text === null) return []
   // The first line is a header, and the text ends with a line feed.
   const lines = text

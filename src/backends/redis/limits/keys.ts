@@ -88,7 +88,7 @@ function parseKeyUsage(row: readonly RedisReply[], now: number): KeyUsage {
   }
 }
 
-function parseOverride(text: string): KeyOverride | null {
+export function parseOverride(text: string): KeyOverride | null {
   if (text.trim() === '') return null
   const [maxInFlight = null, limit, perMs, burst, weight = null] = parseNumbers(text)
   return { maxInFlight, rate: toRateLimit([limit, perMs, burst]), weight }

@@ -61,7 +61,7 @@ function changeArguments(change: PolicyChange): readonly string[] {
   ]
 }
 
-const POLICY_FIELDS = [Meta.PAUSE, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.FAIR_SINCE, Meta.KEY_RATE]
+export const POLICY_FIELDS = [Meta.PAUSE, Meta.LIMITS, Meta.ENQUEUE_RATE, Meta.FAIR_SINCE, Meta.KEY_RATE]
 
 /** Returns null if the queue is not paused and has no limits. */
 async function readPolicy(session: RedisSession, queue: string): Promise<QueuePolicy | null> {
@@ -93,13 +93,13 @@ async function readPause(
   return hasEnded ? { paused: false } : { paused: true, pause }
 }
 
-function parseLimits(text: string | null): QueueLimits {
+export function parseLimits(text: string | null): QueueLimits {
   if (text === null) return NO_LIMITS
   const [maxInFlight = null, limit, perMs, burst, maxPerKey = null] = parseNumbers(text)
   return { ...NO_LIMITS, maxInFlight, rate: toRateLimit([limit, perMs, burst]), maxPerKey }
 }
 
-function parseEnqueueRate(text: string | null): RateLimit | null {
+export function parseEnqueueRate(text: string | null): RateLimit | null {
   if (text === null) return null
   const [limit = 0, perMs = 0] = text.split(' ').map(Number)
   return { limit, perMs, burst: limit }

@@ -14,7 +14,7 @@ import { readFutureTimes } from './clock.ts'
 /** The cost grows with the number of queues, so a namespace with many of them reuses a result. */
 const REUSE = { aboveQueues: 100, forMs: 10_000 } as const
 /**
- * This script writes nothing, but its first line does not say so. Redis therefore rejects it with the same error as an
+ * This script writes nothing, but its first line lacks that flag. Redis therefore rejects it with the same error as an
  * enqueue: OOM, MISCONF, READONLY or NOREPLICAS.
  */
 const WRITE_CHECK = '#!lua\nreturn 1'

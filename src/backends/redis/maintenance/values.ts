@@ -3,6 +3,7 @@ import type { Payload } from '../../../core/job.ts'
 import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key, StepField } from '../../../lua/key-map/keys.ts'
 import { Encoding, SortsAfter, ValueKind } from '../../../lua/key-map/records.ts'
+import { storeMoved } from '../../mover.ts'
 import { FEED, type Reply, type Request, type StoredField, type SwapSeries } from '../../protocol/index.ts'
 import { toMap } from '../archive/buckets.ts'
 import { isArchivedDefinition } from '../archive/parts.ts'
@@ -12,6 +13,7 @@ import type { EnqueueContext } from '../jobs/enqueue.ts'
 import { QueueKeys, scheduleJobsKey, streamsKey } from '../key.ts'
 import { listOf, textOf } from '../reply.ts'
 import type { Outbox } from '../sequences/outbox.ts'
+import { isClosedByMove } from '../session.ts'
 import { eventsAfter, partitionQueueName } from '../streams/stream-partition.ts'
 import { StreamRecords } from '../streams/stream-record.ts'
 import { valueArgument } from '../value-argument.ts'
@@ -134,6 +136,8 @@ const eventSource = ({ session }: Context, stream: string, partition: number): S
 async function pendingJobSources(context: Context): Promise<readonly Source[]> {
   const { session, registry } = context
   const outboxes = (await registry.readEffectQueues()).map((queue) => session.keys(queue).key(Key.outbox))
+  // A move replaces the hash of ticks with a string. Scans serve only to rewrite values and to delete blobs.
+  if (await isClosedByMove(session)) throw storeMoved()
   const ticks = hashSource(context, scheduleJobsKey(session.namespace), lines)
   return [ticks, ...outboxes.map((key) => outboxSource(context, key))]
 }

@@ -126,7 +126,7 @@ function encodeChange(change: ScheduleChange): readonly RedisArgument[] {
 }
 
 /** A record is `<revision> <next check time or empty> <body>`. */
-function encodeRecord({ revision, checkAt, body }: ScheduleRecord): RedisArgument {
+export function encodeRecord({ revision, checkAt, body }: ScheduleRecord): RedisArgument {
   return valueArgument(body, `${encodeRevision(revision)} ${checkAt ?? ''} `)
 }
 
@@ -183,7 +183,7 @@ export async function listSchedules(
   }
 }
 
-async function resumePending(context: ScheduleContext, names: readonly string[]): Promise<void> {
+export async function resumePending(context: ScheduleContext, names: readonly string[]): Promise<void> {
   const rows = listOf(await context.session.runShared('schedule_left', [RETRY_MS, ...names]))
   const pendingLists = rows.map(listOf).flatMap(([name, encodedJobs]) => {
     const jobs = decodeJobs(textOf(encodedJobs))

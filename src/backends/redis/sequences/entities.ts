@@ -13,7 +13,7 @@ import { afterPrefix, readGroups } from './member-groups.ts'
 
 /** An entity's name is a job type, so it contains no line feed. */
 const SEPARATOR = '\n'
-const memberOf = (name: string, key: string): string => name + SEPARATOR + key
+export const memberOf = (name: string, key: string): string => name + SEPARATOR + key
 
 /** Encodes the effects of the ack at `position`, as `completion_effects.lua` decodes them. */
 export function effectArguments(id: JobId, { entity, jobs }: CompletionEffects, position: number): RedisArgument[] {

@@ -3,12 +3,15 @@
  * consumer groups. Caching is safe because the record is reread whenever a partition does not recognize a group, and
  * before the first publish to a partition, which detects a deleted stream.
  */
+import { isHoldfastError } from '../../../core/errors.ts'
+import { Key } from '../../../lua/key-map/keys.ts'
 import { StartFrom } from '../../../lua/key-map/records.ts'
 import type { GroupStart, StreamChange, StreamRetention } from '../../protocol/index.ts'
+import { replyWordOf } from '../connection/errors.ts'
 import type { RedisReply } from '../connection/servers.ts'
-import { streamsKey } from '../key.ts'
+import { namespaceKey, streamsKey } from '../key.ts'
 import { listOf, optionalText, textOf } from '../reply.ts'
-import type { RedisSession } from '../session.ts'
+import { isClosedByMove, type RedisSession } from '../session.ts'
 
 export const START_CODES = { start: StartFrom.START, end: StartFrom.END } as const
 
@@ -30,6 +33,7 @@ export interface StreamRecord {
   readonly members: readonly Member[]
 }
 
+const retentionText = ({ ageMs, events }: StreamRetention): string => `${ageMs ?? '-'} ${events ?? '-'}`
 const numberOrNull = (word = '-'): number | null => (word === '-' ? null : Number(word))
 
 /**
@@ -64,7 +68,7 @@ export class StreamRecords {
   }
 
   async read(stream: string): Promise<StreamRecord | null> {
-    return this.parseAndCache(stream, await this.session.servers.command('HGET', this.key, [this.key, stream]))
+    return this.parseAndCache(stream, await this.readHash('HGET', stream))
   }
 
   async readMany(names: readonly string[]): Promise<ReadonlyMap<string, StreamRecord>> {
@@ -74,7 +78,7 @@ export class StreamRecords {
 
   /** Returns all streams, sorted by name. */
   async all(): Promise<ReadonlyMap<string, StreamRecord>> {
-    const reply = listOf(await this.session.servers.command('HGETALL', this.key, [this.key]))
+    const reply = listOf(await this.readHash('HGETALL'))
     const records: (readonly [string, StreamRecord])[] = []
     for (let index = 0; index + 1 < reply.length; index += 2) {
       const name = textOf(reply[index])
@@ -85,8 +89,14 @@ export class StreamRecords {
   }
 
   async make({ stream, partitions, keep }: StreamChange): Promise<void> {
-    const retentionText = keep === null ? '' : `${keep.ageMs ?? '-'} ${keep.events ?? '-'}`
-    this.parseAndCache(stream, await this.session.runShared('stream_create', [stream, partitions ?? 1, retentionText]))
+    const retention = keep === null ? '' : retentionText(keep)
+    try {
+      this.parseAndCache(stream, await this.session.runShared('stream_create', [stream, partitions ?? 1, retention]))
+    } catch (error) {
+      // Readers declare their stream too, and a store that a move has closed stays readable.
+      const stored = isHoldfastError(error) && error.code === 'STORE_MOVED' ? await this.read(stream) : null
+      if (stored === null || (keep !== null && retentionText(stored.keep) !== retention)) throw error
+    }
   }
 
   /** Adds a group. An existing group is unchanged. */
@@ -107,6 +117,19 @@ export class StreamRecords {
   /** Clears the cache after a server change. */
   forget(): void {
     this.cache.clear()
+  }
+
+  /** While a move has closed the namespace, the hash has another name (see blocked_keys.lua). */
+  private async readHash(command: string, ...args: readonly string[]): Promise<RedisReply> {
+    const { servers, namespace } = this.session
+    const readAt = (key: string): Promise<RedisReply> => servers.command(command, key, [key, ...args])
+    try {
+      return await readAt(this.key)
+    } catch (error) {
+      if (replyWordOf(error) !== 'WRONGTYPE') throw error
+      const reply = await readAt(namespaceKey(namespace, Key.closed_streams))
+      return (await isClosedByMove(this.session)) ? reply : readAt(this.key)
+    }
   }
 
   private parseAndCache(stream: string, reply: RedisReply | undefined): StreamRecord | null {

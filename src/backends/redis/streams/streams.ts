@@ -49,7 +49,7 @@ export class Streams {
     return { streams, nowMs }
   }
 
-  private async describeStream(stream: string, record: StreamRecord): Promise<Stream> {
+  async describeStream(stream: string, record: StreamRecord): Promise<Stream> {
     const { keep, members } = record
     const names = members.flatMap(({ group }) => fieldsOf(group))
     const partitionQueues = partitionQueueNames(stream, record.partitions)

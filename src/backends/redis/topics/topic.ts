@@ -40,6 +40,8 @@ const MOVED_KEY_ROLES = [
 async function register({ session, registry }: TopicContext, { topic, partitions }: TopicChange): Promise<void> {
   const { namespace, scripts, servers } = session
   if (!(await session.detectTopic(topic))) {
+    // A move closes only registered queues, and a closed namespace rejects the registration.
+    await registry.register(topic)
     const [plainKeys, topicKeys] = [new QueueKeys(namespace, topic), new QueueKeys(namespace, topic, true)]
     const queueKeys = [Key.meta, Key.fifo, Key.ready, Key.scheduled, Key.retrying, Key.leases, Key.parked].map((role) =>
       plainKeys.key(role),

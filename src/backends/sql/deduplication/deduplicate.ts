@@ -27,8 +27,8 @@ export interface DeduplicationOptions {
 const LOCK_WAIT_MS = 200
 
 /** A follow-up is stored like a child without parents. It has nothing to poll, so its first poll is never due. */
-const NEVER_MS = 2 ** 52
-const NO_PARENTS = writeObject({ parents: [], onFailure: 'run', delayMs: null } satisfies Waits)
+export const NEVER_MS = 2 ** 52
+export const NO_PARENTS = writeObject({ parents: [], onFailure: 'run', delayMs: null } satisfies Waits)
 const followUpRow = ({ id, queue }: JobDefinition): Row => ({ id, queue, waits: NO_PARENTS, in_ms: NEVER_MS })
 
 export const isDeduplicated = ({ deduplication }: JobDefinition): boolean => deduplication !== undefined

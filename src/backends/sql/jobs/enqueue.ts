@@ -1,5 +1,6 @@
 /** Enqueues jobs. If a live or archived job already has the id or idempotency key, the result names that job. */
 import type { JobDefinition } from '../../../core/job.ts'
+import { storeMoved } from '../../mover.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
 import { childBlockRow, isWaiting } from '../dependencies/child.ts'
@@ -185,6 +186,7 @@ interface KeyRow {
   /** Null if the job was deleted manually. */
   readonly state: string | null
   readonly is_topic: number
+  readonly is_closed: number
 }
 type TakenKeyRow = KeyRow & { readonly state: string }
 
@@ -196,6 +198,8 @@ function* findExisting(jobs: readonly JobDefinition[]): Plan<Results> {
   const keyedJobs = jobs.filter((job) => !results.has(job))
   const requestedKeys = keyedJobs.map(({ queue, idempotencyKey: key }) => ({ queue, key }))
   const keyRows = yield* read<KeyRow>('idempotency_key_find', requestedKeys)
+  // A duplicate writes nothing, so no trigger rejects it. Its key may have expired in the store that has the data now.
+  if (keyRows[0]?.is_closed === 1) throw storeMoved()
   const takenKeys = keyRows.filter((row): row is TakenKeyRow => row.state !== null)
   // Free the keys of deleted jobs, so that the retry can use them. On SQLite the key is deleted with the job's row.
   const orphanedKeys = keyRows.filter(({ state }) => state === null).map(({ queue, key, id }) => ({ queue, key, id }))

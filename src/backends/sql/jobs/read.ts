@@ -122,7 +122,7 @@ export function* history({ ids }: Request<'job.history'>): Plan<Reply<'job.histo
 }
 
 /** A running or successful attempt has no row of its own, so it is built from the job's row. */
-function buildHistory(
+export function buildHistory(
   row: LastAttemptRow | undefined,
   attemptRows: readonly (AttemptRow & { readonly id: string })[],
 ): readonly AttemptRecord[] {

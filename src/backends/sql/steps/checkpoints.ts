@@ -3,6 +3,7 @@
  * signals, so a signal that arrives while the job is being suspended is not missed.
  */
 
+import { createHash } from 'node:crypto'
 import type { JobDefinition, JobId } from '../../../core/job.ts'
 import {
   type JobSteps,
@@ -32,7 +33,12 @@ export function* addSteps(updates: readonly (LeaseRef & JobUpdate)[]): Plan<void
 /**
  * A signal row whose key has this prefix names a replay that continues the finished job. No other key starts with it.
  */
-const REPLAY_KEY = '>'
+export const REPLAY_KEY = '>'
+/** A job from `holdfast move` has only the digests of its earlier signal keys, because Redis stores no more. */
+export const DIGEST_KEY = '#sha1:'
+export const digestKey = (key: string): string => DIGEST_KEY + createHash('sha1').update(key).digest('hex')
+/** Each signal needs a distinct key, even if its sender gave none. */
+export const unnamedKey = (number: number): string => `~${number}`
 
 /** Gives new replays the checkpoints and signals of their sources, and records each replay under its source. */
 export function* continueSources(jobs: readonly JobDefinition[]): Plan<void> {
@@ -68,7 +74,7 @@ const replayIdsIn = (rows: readonly KeyRow[] = []): readonly JobId[] =>
   rows.flatMap(({ key }) => (key.startsWith(REPLAY_KEY) ? key.slice(REPLAY_KEY.length) : []))
 
 export function* replays({ ids }: Request<'job.replays'>): Plan<Reply<'job.replays'>> {
-  const queries = [...new Set(ids)].map((id) => ({ id, key: '' }))
+  const queries = [...new Set(ids)].map((id) => ({ id, key: '', digest: '' }))
   const rowsById = groupBy(yield* read<KeyRow>('signal_finished', queries), ({ id }) => id)
   return { replays: ids.map((id) => replayIdsIn(rowsById.get(id))) }
 }
@@ -166,7 +172,8 @@ const SIGNAL_BYTES_MAX = 64 * 1024 * 1024
 function* storeSignal(newSignal: NewSignal): Plan<SignalOutcome> {
   const { id, name, key, value } = newSignal
   const locking = yield* defer(read<LockedRow>('job_lock', byId([id])))
-  const [inbox] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [{ id, key }])
+  const lookup = { id, key, digest: digestKey(key) }
+  const [inbox] = yield* read<{ is_known: number; waiting: number; bytes: number }>('signal_find', [lookup])
   const [job] = yield* locking
   if (job === undefined) return yield* signalFinished(newSignal)
   if (inbox?.is_known === 1) return 'stored'
@@ -182,8 +189,9 @@ function* signalFinished({ id, name, key, value, keepIf }: NewSignal): Plan<Sign
   if (job === undefined) return 'not_found'
   const mayKeep = job.state === keepIf
   if (mayKeep) yield* defer(read('signal_lock_finished', byId([id])))
-  const rows = yield* read<KeyRow>('signal_finished', [{ id, key }])
-  const isDuplicate = rows.some((row) => row.key === key)
+  const digest = digestKey(key)
+  const rows = yield* read<KeyRow>('signal_finished', [{ id, key, digest }])
+  const isDuplicate = rows.some((row) => row.key === key || row.key === digest)
   const outcome = outcomeWhenFinished(replayIdsIn(rows), isDuplicate)
   if (outcome !== 'already_terminal' || !mayKeep) return outcome
   if (isDuplicate) return 'stored'
@@ -203,8 +211,8 @@ export function* wake(ids: readonly JobId[]): Plan<void> {
   const suspended = jobs.filter(({ state, awaits }) => state === 'scheduled' && awaits !== null)
   const rows = suspended.map(({ seq, signals }): Row => {
     const number = signals + 1
-    // Each signal needs a distinct key. `wakes` is 0, because the promotion that follows queues the job.
-    return { seq, number, key: `~${number}`, name: '', value: '', wakes: 0 }
+    // `wakes` is 0, because the promotion that follows queues the job.
+    return { seq, number, key: unnamedKey(number), name: '', value: '', wakes: 0 }
   })
   yield* defer(write('signal_add', rows))
 }

@@ -6,7 +6,7 @@ import { feedPruning, PruneCounter } from '../../shared/stream-pruning.ts'
 import { atomically, change, type Plan, type Row, read, write } from '../plan.ts'
 import { listParts, listPartsWithOffsets, type PartRow, type StreamRow } from './partition.ts'
 
-interface GroupRow {
+export interface GroupRow {
   readonly stream_id: number
   readonly name: string
   readonly partition: number

@@ -39,6 +39,10 @@ export interface Environment {
   pause(durationMs: number): void
 }
 
+/** An `Environment.pause` for a connection outside the store thread. */
+export const blockThread = (durationMs: number): void =>
+  void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs)
+
 /** Well below the 10 s timeout of a call, so that several tries fit and the caller learns that nothing was written. */
 const BUSY_DEADLINE_MS = { open: 5_000, begin: 1_500 }
 /**

@@ -6,6 +6,7 @@
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
 import { isError } from '../../../core/values/type-checks.ts'
 import type { FailedCallOutcome } from '../../backend.ts'
+import { storeMoved } from '../../mover.ts'
 
 /** The stage at which an error occurred. Only a failed COMMIT has an unknown outcome. */
 export type Stage = 'open' | 'begin' | 'run' | 'commit'
@@ -20,6 +21,9 @@ export function isBusy(error: unknown): boolean {
   const code = codeOf(error)
   return code === 'STORE_BUSY' || code.startsWith('SQLITE_BUSY') || code.startsWith('SQLITE_LOCKED')
 }
+
+/** The message of the triggers in `move/guards.ts`. A trigger cannot choose its error code. */
+export const CLOSED_BY_MOVE = '`holdfast move` has closed this store to writes'
 
 const LOCKED = "is locked by another program or a long transaction ('lsof' shows which processes have the file open)"
 
@@ -59,6 +63,7 @@ function outcomeOf(code: ErrorCode, driverCode: string, stage: Stage): FailedCal
 /** Converts an error that occurred at `stage` while using the file at `path`. */
 export function storeError(error: unknown, path: string, stage: Stage): HoldfastError {
   if (isHoldfastError(error)) return withOutcome(error, 'refused')
+  if (textOf(error).includes(CLOSED_BY_MOVE)) return storeMoved()
   const driverCode = codeOf(error)
   const rule = RULES.find(([prefix]) => driverCode.startsWith(prefix))
   if (rule === undefined) {

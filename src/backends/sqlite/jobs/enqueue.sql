@@ -65,7 +65,9 @@ ON CONFLICT DO NOTHING
 
 -- name: idempotency_key_find
 -- Finds the unfinished or archived job that owns an idempotency key, and reports whether its queue is a topic.
-SELECT queue, idempotency_key AS key, id, state, is_topic
+SELECT
+  queue, idempotency_key AS key, id, state, is_topic,
+  (SELECT is_closed FROM holdfast_namespace WHERE namespace_id = :ns) AS is_closed
 FROM (
   SELECT queue, idempotency_key, id, state
   FROM holdfast_job

@@ -27,6 +27,8 @@ local function begin_admission(batch)
   -- A relay delivers jobs that another job enqueued when it completed. That cannot be undone, so no limit applies.
   if Variant.ORDERED and batch.order.is_relay then limiter = nil end
   if counter < 0 or counter + #batch.ids > Sequence.MAX then
+    local is_closed = Closed.original(redis.call('HGET', Key.meta, Meta.ORPHAN_COUNT) or '')
+    if is_closed then abort_admission(batch, ScriptError.MOVED .. ' the queue is closed') end
     abort_admission(batch, 'HOLDFAST_DAMAGED the sequence of the queue is out of range')
   end
   has_feed = has_feed and require('streams/feed_writer').has_moves

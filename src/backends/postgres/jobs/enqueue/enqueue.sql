@@ -141,7 +141,8 @@ SELECT
     (SELECT job.state FROM holdfast.job AS job WHERE job.namespace_id = :ns AND job.id = key.id),
     (SELECT archive.state FROM holdfast.archive AS archive WHERE @is_archived_job(key.id) LIMIT 1)
   ) AS state,
-  @queue_is_topic(key.queue)::integer AS is_topic
+  @queue_is_topic(key.queue)::integer AS is_topic,
+  (SELECT is_closed::integer FROM holdfast.namespace WHERE namespace_id = :ns) AS is_closed
 FROM :input_rows
 JOIN holdfast.key AS key ON @lookup_namespace(key, input) AND key.queue = input.queue AND key.key = input.key
 

@@ -1,0 +1,53 @@
+/** Moves a released store with `holdfast move`, so that the checks of its scenes run on the target. */
+import { join } from 'node:path'
+import { moveStore } from '#dist/src/move/move.js'
+import { miscounts as postgresMiscounts } from '../postgres/dump.ts'
+import { miscounts as sqliteMiscounts } from '../sqlite/dump.ts'
+import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RedisCluster } from '../support/servers/redis-cluster.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
+import { ServerFolder } from '../support/servers/server-process.ts'
+import { silent } from '../support/silent.ts'
+import { type ReleasedStore, type Route, redisMiscounts } from './store.ts'
+
+type Target = Pick<ReleasedStore, 'url' | 'close'> & Partial<ReleasedStore>
+
+const TARGETS: Readonly<Record<Route[number], () => Promise<Target>>> = {
+  async sqlite() {
+    const folder = await ServerFolder.make('moved')
+    const path = join(folder.path, 'jobs.db')
+    return { url: `sqlite:${path}`, miscounts: async () => sqliteMiscounts(path), close: () => folder.remove() }
+  },
+  async postgres() {
+    const server = await PostgresServer.start()
+    return { url: server.url, miscounts: () => postgresMiscounts(server), close: () => server.stop() }
+  },
+  async redis() {
+    const server = await RedisServer.start()
+    return { url: server.url, miscounts: (names) => redisMiscounts(server, names), close: () => server.stop() }
+  },
+  async cluster() {
+    const cluster = await RedisCluster.start({ replicas: 0 })
+    return { url: cluster.url, close: () => cluster.stop() }
+  },
+}
+
+/** Keeps the order within each queue. Stores differ in how they order policies, and simultaneous jobs of two queues. */
+export const byQueue = <Item>(items: readonly Item[], of: (item: Item) => { readonly queue: string }): Item[] =>
+  items.toSorted((a, b) => of(a).queue.localeCompare(of(b).queue))
+
+export const MOVE_TIMEOUT_MS = 120_000
+
+/** Returns the last store of the route. Closing it closes all of them, including `source`. */
+export async function moved(source: ReleasedStore, route: Route, namespace: string): Promise<ReleasedStore> {
+  const targets = await Promise.all(route.map((kind) => TARGETS[kind]()))
+  const closeTargets = () => Promise.all(targets.map((target) => target.close()))
+  try {
+    for (const [index, { url: to }] of targets.entries())
+      await moveStore({ from: (targets[index - 1] ?? source).url, to, namespace, logger: silent })
+  } catch (error) {
+    await closeTargets()
+    throw error
+  }
+  return { ...source, ...targets.at(-1), close: () => closeTargets().then(source.close) }
+}
