@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url'
+import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import './scripts/certificates.mjs'
@@ -6,7 +7,7 @@ import { ALONE, projectsOf } from './test/projects.ts'
 import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from './test/support/tuning.ts'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
-const dist = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url))
+const dist = normalizePath(process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url)))
 
 /**
  * The order in which files start, so that no slow file runs alone at the end. Vitest's own order is by file size, but
@@ -44,12 +45,15 @@ export const base = defineConfig({
     // Let Node load the build directly, so that it is not transformed again for each test file.
     server: { deps: { external: [/\/dist\/(src|workers)\//] } },
     pool: 'forks',
+    ...(process.platform !== 'linux' && { runner: './test/support/skipping-runner.ts' }),
     execArgv: [...OPTIMISE_LESS, ...COLLECT_LESS],
     env: KEEP_MEMORY,
     // Many tests wait for leases, servers and processes. On 2 cores, four workers keep both busy and six are slower.
     maxWorkers: 4,
-    testTimeout: 30_000,
-    hookTimeout: 30_000,
+    // These limits only end a test that hangs. A saturated machine can make a test ten times as slow.
+    testTimeout: 90_000,
+    hookTimeout: 90_000,
+    expect: { poll: { timeout: 10_000 } },
     sequence: { sequencer: LongFirst },
   },
 })

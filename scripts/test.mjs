@@ -3,31 +3,33 @@
 //
 //   (no flag)  lint, type checks and the set `core`
 //   --stores   the set `stores` and the planted bugs
-//   --all      both of the above, and a flaky test fails the run
+//   --all      both of the above
 //   --quick    tests that need no server and no disk
 //   --explore  all randomised tests, from a random seed
 //
-// A test that fails and then passes when rerun alone is reported as flaky.
+// On macOS and Windows, the summary names the tests that the system cannot run.
 // Other arguments are passed to Vitest and select from all tests. Lint, types, reruns and planted bugs are then skipped.
 import { execFile, spawnSync } from 'node:child_process'
 import { createHash, randomInt } from 'node:crypto'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { realpathSync } from 'node:fs'
 import { constants, setPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createMemoryFolder } from './memory-folder.mjs'
+import { rerunStartupFailures, runVitest } from './test-vitest.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const bin = (name) => join(root, 'node_modules', '.bin', name)
+// On Windows, the files in node_modules/.bin need a shell.
+const BIOME = join(root, 'node_modules/@biomejs/biome/bin/biome')
+const TSC = join(root, 'node_modules/typescript/bin/tsc')
+const IS_LINUX = process.platform === 'linux'
 const MODES = {
   '--core': { set: 'core', hasChecks: true },
   '--stores': { set: 'stores', hasMutants: true },
-  '--all': { set: 'all', hasChecks: true, hasMutants: true, failsOnFlaky: true },
-  '--quick': { set: 'quick', failsOnFlaky: true },
-  '--explore': { set: 'all', isExploring: true, failsOnFlaky: true },
+  '--all': { set: 'all', hasChecks: true, hasMutants: true },
+  '--quick': { set: 'quick' },
+  '--explore': { set: 'all', isExploring: true },
 }
-/** More failures than this point to a real fault, so the tests are not rerun. */
-const RERUNS_MAX = 5
 
 const startedAt = performance.now()
 const args = process.argv.slice(2)
@@ -37,8 +39,9 @@ const isWholeSet = filters.length === 0
 let passed = 0
 /** Repeated in the summary, because they are hard to find in a long log. */
 const failures = []
-const flaky = []
 const notes = []
+/** One line for each skipped test. The tests of a skipped suite or file have the same line. */
+const skipped = []
 
 function count(name, isOk) {
   if (isOk) passed += 1
@@ -46,9 +49,9 @@ function count(name, isOk) {
   return isOk
 }
 
-function step(name, command, args) {
+function step(name, args) {
   console.log(`> ${name}`)
-  const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit' })
+  const { status, error } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' })
   if (error) console.error(error.message)
   return count(name, status === 0)
 }
@@ -57,10 +60,10 @@ function step(name, command, args) {
  * Starts a step at the lowest priority, so that it uses the CPU while the tests wait for timers and servers. The
  * returned function waits for the step, prints its output and counts its result.
  */
-function startInBackground(name, command, args) {
+function startInBackground(name, args) {
   const result = new Promise((resolve) => {
     const { pid } = execFile(
-      command,
+      process.execPath,
       args,
       { cwd: root, maxBuffer: Number.POSITIVE_INFINITY },
       (error, stdout, stderr) => resolve({ isOk: error === null, output: stdout + (error?.message ?? stderr) }),
@@ -75,7 +78,7 @@ function startInBackground(name, command, args) {
   }
 }
 
-// An unavailable server counts as a failure, so its tests are never skipped silently.
+// On Linux, an unavailable server counts as a failure. Elsewhere, each test looks for its own, and may be skipped.
 function findServices() {
   console.log('> services for the tests')
   const { status, stdout } = spawnSync(process.execPath, [join(root, 'scripts', 'find-services.mjs'), mode.set], {
@@ -101,39 +104,15 @@ function keepTemporaryFilesInMemory() {
   if (folder !== null) process.env.TMPDIR = folder
 }
 
-function vitest(args) {
-  const folder = mkdtempSync(join(tmpdir(), 'holdfast-test-'))
-  const file = join(folder, 'report.json')
-  const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test-report.mjs')}`]
-  const { status } = spawnSync(bin('vitest'), [...args, '--run', ...reporters], {
-    cwd: root,
-    stdio: 'inherit',
-    env: { ...process.env, HOLDFAST_TEST_REPORT: file, HOLDFAST_TEST_SET: isWholeSet ? mode.set : 'all' },
-  })
-  try {
-    return { ...JSON.parse(readFileSync(file, 'utf8')), status }
-  } catch (error) {
-    return { tests: [], errors: [`could not read the Vitest report: ${error.message}`], status }
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+/** Tests compare paths. The temporary folder is behind a link on macOS, and may have a short name on Windows. */
+function resolveTemporaryFolder() {
+  const folder = realpathSync.native(tmpdir())
+  Object.assign(process.env, { TMPDIR: folder, TEMP: folder })
 }
 
-const nameOf = ({ project, file, title }) => `${file} [${project}]: ${title}`
-
-function passesRerun(name, args) {
-  console.log(`> rerunning alone: ${name}`)
-  const { status, tests } = vitest(args)
-  return status === 0 && tests.some(({ state }) => state === 'passed')
-}
-
-const rerunFiles = new Map()
-
-/** Reruns the whole file, so that a test that always fails after its neighbours is not mistaken for flaky. */
-function passesAlone({ project, file }) {
-  const name = `${file} [${project}]`
-  if (!rerunFiles.has(name)) rerunFiles.set(name, passesRerun(name, [file, `--project=${project}`]))
-  return rerunFiles.get(name)
+function plantBugs() {
+  if (IS_LINUX) step('planted bugs are caught', [join(root, 'test', 'mutants', 'run.mjs')])
+  else skipped.push('(needs Linux, for the tests that catch them) planted bugs')
 }
 
 function selectTests() {
@@ -146,45 +125,48 @@ function selectTests() {
 }
 
 function suites() {
-  const { tests, errors, status } = vitest(selectTests())
-  const inState = (...states) => tests.filter(({ state }) => states.includes(state))
-  const failed = inState('failed')
-  // A filter skips tests on purpose. Otherwise a test that did not run counts as a failure.
-  const missing = isWholeSet ? inState('skipped', 'pending') : inState('pending')
-  const problems = [...errors, ...missing.map((test) => `${nameOf(test)} (${test.state})`)]
-  if (inState('passed').length === 0) problems.push('no test passed')
-  if (status !== 0 && problems.length + failed.length === 0) problems.push(`Vitest exited with ${status}`)
-  passed += inState('passed').length
-  failures.push(...problems)
-  const shouldRerun = isWholeSet && problems.length === 0 && failed.length <= RERUNS_MAX
-  for (const test of failed) (shouldRerun && passesAlone(test) ? flaky : failures).push(nameOf(test))
+  const options = { cwd: root, stdio: 'inherit', env: { HOLDFAST_TEST_SET: isWholeSet ? mode.set : 'all' } }
+  const firstRun = runVitest(selectTests(), options)
+  const { files, errors } = isWholeSet ? rerunStartupFailures(firstRun, options) : firstRun
+  const tests = files.flatMap((file) => file.tests)
+  failures.push(...errors, ...files.flatMap((file) => file.errors))
+  for (const file of files)
+    skipped.push(...file.tests.flatMap(({ skip }) => (skip ? `(${skip.reason}) ${file.name}: ${skip.title}` : [])))
+  for (const { name, state, cause } of tests.filter(({ skip }) => skip === undefined)) {
+    // A filter skips tests on purpose. Otherwise a test that did not run counts as a failure.
+    if (isWholeSet || state !== 'skipped') count(`${name}\n    ${cause ?? state}`, state === 'passed')
+  }
+  if (!tests.some(({ state }) => state === 'passed')) failures.push('no test passed')
+  for (const { name, wasRerun } of files)
+    if (wasRerun) notes.push(`? rerun, because a server or browser failed to start: ${name}`)
+  const names = tests.map(({ name }) => name).sort()
   // Two runs with the same digest ran the same tests.
-  const digest = createHash('sha256').update(tests.map(nameOf).sort().join('\n')).digest('hex').slice(0, 12)
+  const digest = createHash('sha256').update(names.join('\n')).digest('hex').slice(0, 12)
   notes.push(`test list: ${tests.length} tests, digest ${digest}`)
 }
 
 const startChecks = () => [
-  startInBackground('lint and format', bin('biome'), ['check', '.']),
+  startInBackground('lint and format', [BIOME, 'check', '.']),
   // The build has checked the rest of the source.
-  startInBackground('types of the dashboard page', bin('tsc'), ['-p', 'tsconfig.page.json']),
-  startInBackground('type tests and examples', bin('tsc'), ['-p', 'tsconfig.test.json']),
+  startInBackground('types of the dashboard page', [TSC, '-p', 'tsconfig.page.json']),
+  startInBackground('type tests and examples', [TSC, '-p', 'tsconfig.test.json']),
 ]
 
-if (step('build', process.execPath, [join(root, 'scripts', 'build.mjs')])) {
+if (step('build', [join(root, 'scripts', 'build.mjs')])) {
   const checks = isWholeSet && mode.hasChecks ? startChecks() : []
-  if (mode.set !== 'quick') findServices()
-  keepTemporaryFilesInMemory()
+  if (IS_LINUX && mode.set !== 'quick') findServices()
+  if (IS_LINUX) keepTemporaryFilesInMemory()
+  else resolveTemporaryFolder()
   console.log(`> tests, with temporary files in ${tmpdir()}`)
   suites()
-  if (isWholeSet && mode.hasMutants)
-    step('planted bugs are caught', process.execPath, [join(root, 'test', 'mutants', 'run.mjs')])
+  if (isWholeSet && mode.hasMutants) plantBugs()
   for (const finish of checks) await finish()
 }
 
-for (const test of flaky) console.log(`? flaky (failed, then passed alone): ${test}`)
+for (const line of new Set(skipped.toSorted())) console.log(`- skipped ${line}`)
 for (const failure of failures) console.log(`! ${failure}`)
 for (const note of notes) console.log(note)
 const seconds = Math.round((performance.now() - startedAt) / 1000)
 console.log(`${Math.floor(seconds / 60)} min ${seconds % 60} s`)
-console.log(`${passed} passed, ${failures.length} failed${flaky.length > 0 ? `, ${flaky.length} flaky` : ''}`)
-process.exitCode = failures.length > 0 || (mode.failsOnFlaky && flaky.length > 0) ? 1 : 0
+console.log(`${passed} passed, ${failures.length} failed${skipped.length > 0 ? `, ${skipped.length} skipped` : ''}`)
+process.exitCode = failures.length > 0 ? 1 : 0

@@ -24,7 +24,7 @@ const CORE_FEATURE = /^test\/conformance\/(jobs|store|worker)\//
 const CORE_STORES = ['sqlite', 'postgres', 'redis']
 /** The files of the project `general` that `npm test` leaves to `npm run test:stores`. */
 const SLOW = [
-  /^test\/(bundle|chaos|fleet|importer|lua|package|postgres|redis|servers|sqlite|support|transactional)\//,
+  /^test\/(bundle|chaos|fleet|importer|lua|move|package|postgres|redis|servers|sqlite|support|transactional)\//,
   /^test\/dashboard\/.*(page|operation)\.test\.ts$/,
   /^test\/cli\/(ai-pipeline|demo-kill|order-machine)\.test\.ts$/,
   /^test\/released\/(previous-release|skipped-release|rolling-deploy)\.test\.ts$/,
@@ -37,6 +37,9 @@ const SLOW = [
 ]
 const QUICK = /^test\/((model|runtime|simulation|sql|types)\/|(docs|tidy)\.test\.ts$)/
 const TOO_SLOW_FOR_QUICK = /\/(explore|heap|retained-heap|simulation)\.test\.ts$/
+
+/** The test commands skip these files on macOS and Windows. */
+export const isLinuxOnly = (file: string): boolean => SLOW.some((pattern) => pattern.test(file))
 
 function isCore({ project, file }: Entry): boolean {
   if (project === 'general') return !SLOW.some((pattern) => pattern.test(file))

@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { within } from './event.ts'
+import { requirePosix } from './platform.ts'
 import { OPTIMISE_LESS } from './tuning.ts'
 
 const SCRIPTS = new URL('./children/', import.meta.url)
@@ -79,6 +80,7 @@ export class Child {
   }
 
   signal(name: 'SIGSTOP' | 'SIGCONT'): void {
+    requirePosix('signals')
     if (!this.#hasExited) this.#process.kill(name)
   }
 

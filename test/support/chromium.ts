@@ -1,8 +1,10 @@
 /** The browser for dashboard tests. */
+
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { type Browser, type BrowserContext, chromium, type LaunchOptions } from 'playwright-core'
 import { service } from './servers/services.ts'
+import { StartupError } from './startup-error.ts'
 
 /** Playwright does not search PATH. */
 function pathOf(program: string): string {
@@ -17,7 +19,10 @@ export const launchOptions = async (): Promise<LaunchOptions> => ({
 })
 
 /** The caller must close the browser. */
-export const launchChromium = async (): Promise<Browser> => chromium.launch(await launchOptions())
+export const launchChromium = async (): Promise<Browser> =>
+  chromium.launch(await launchOptions()).catch((error: unknown) => {
+    throw new StartupError('Chromium', error)
+  })
 
 /** Reports requests outside `base`, and documents with inline scripts or styles. */
 export function watchRequests(context: BrowserContext, base: string, complain: (text: string) => void): void {

@@ -1,12 +1,13 @@
 /** Runs the CLI in a child process and returns its exit code, stdout and stderr. */
 import { type ChildProcess, spawn } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import { afterAll, expect } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
+import { removeFolder } from './platform.ts'
 import { silent } from './silent.ts'
 
 const DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
@@ -92,7 +93,7 @@ export async function runJson<T>(args: readonly string[], options?: CliOptions):
 /** A folder that is removed when the tests of the file are over. */
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-cli-'))
-  afterAll(() => rmSync(folder, { recursive: true, force: true }))
+  afterAll(() => removeFolder(folder))
   return folder
 }
 

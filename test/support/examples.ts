@@ -12,7 +12,7 @@ export function installExamples(project: string): void {
   const modules = join(project, 'node_modules')
   mkdirSync(join(modules, 'holdfast'), { recursive: true })
   cpSync(join(ROOT, 'package.json'), join(modules, 'holdfast/package.json'))
-  symlinkSync(dirname(dirname(dirname(MAIN))), join(modules, 'holdfast/dist'))
+  symlinkSync(dirname(dirname(dirname(MAIN))), join(modules, 'holdfast/dist'), 'junction')
   for (const name of [
     'better-sqlite3',
     '@statelyai',
@@ -25,5 +25,5 @@ export function installExamples(project: string): void {
     'sharp',
     'zod',
   ])
-    symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
+    symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'junction')
 }

@@ -7,14 +7,28 @@ import { Child } from './child.ts'
 
 const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
 const DEPENDENCIES = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies }).sort()
-const LARGE_PARTS = ['src/client', 'data/dashboard', 'data/lua', 'data/postgres', 'data/sqlite']
+const LARGE_PARTS = {
+  'src/client': 'client/client.js',
+  'data/dashboard': 'dashboard/server/assets.js',
+  'data/lua': 'lua/texts.js',
+  'data/postgres': 'backends/postgres/texts.js',
+  'data/sqlite': 'backends/sqlite/texts.js',
+}
+
+/** The build moves the code of a module into a chunk, and leaves a file that re-exports it. */
+function chunkOf(module: string): string {
+  const text = readFileSync(new URL(`../../dist/src/${module}`, import.meta.url), 'utf8')
+  const chunk = /from "[./]+(.+\.part\.js)"/.exec(text)?.[1]
+  if (chunk === undefined) throw new Error(`${module} imports no chunk`)
+  return `/dist/src/${chunk}`
+}
 
 function readReport(path: string): readonly string[] {
   const scripts: readonly { readonly url: string }[] = JSON.parse(readFileSync(path, 'utf8')).result
   const isLoaded = (part: string): boolean => scripts.some(({ url }) => url.includes(part))
   return [
     ...DEPENDENCIES.filter((name) => isLoaded(`/node_modules/${name}/`)),
-    ...LARGE_PARTS.filter((part) => isLoaded(`/dist/${part}`)),
+    ...Object.entries(LARGE_PARTS).flatMap(([part, module]) => (isLoaded(chunkOf(module)) ? part : [])),
   ]
 }
 

@@ -9,6 +9,7 @@ import { mkdir, readFile, rename } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { requireLinux } from './platform.ts'
 import { runInContainer } from './servers/container.ts'
 import { service } from './servers/services.ts'
 
@@ -17,7 +18,7 @@ const FLAGS = ['-O2', '-Wall', '-Wextra', '-shared', '-fPIC'] as const
 
 /** The path of the library made from a source beside the caller. */
 export async function buildPreload(source: URL): Promise<string> {
-  if (process.platform !== 'linux') throw new Error('the clock and the power cut of a server need Linux (LD_PRELOAD)')
+  requireLinux('the C libraries that tests load')
   const path = fileURLToPath(source)
   const hash = createHash('sha256')
     .update(await readFile(path))

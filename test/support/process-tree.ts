@@ -5,6 +5,7 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
+import { requirePosix } from './platform.ts'
 import { pollFor } from './poll.ts'
 
 export type TreeSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'
@@ -86,6 +87,7 @@ function statOf(pid: number): string {
 }
 
 async function runningByPs(): Promise<Running[]> {
+  requirePosix('the list of processes')
   const { stdout } = await promisify(execFile)('ps', ['-A', '-o', 'pid=,ppid=,state='])
   return [...stdout.matchAll(/^\s*(\d+)\s+(\d+)\s+(\w)/gm)].map(([, pid, parent, state = '']) => ({
     pid: Number(pid),

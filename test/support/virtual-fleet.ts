@@ -48,9 +48,10 @@ function redisLists(server) {
   }
 }
 
-function postgresChannel(server) {
+function postgresChannel(server, counts) {
   const listeners = []
   const query = async (_statement, [, payload]) => {
+    counts.calls += 1
     await after(server, ONE_WAY_MS)
     for (const { wake, timers } of listeners) timers.set(() => wake.received(parsePayload(payload).marks), ONE_WAY_MS)
   }
@@ -67,9 +68,10 @@ export function virtualFleet(kind: 'Redis' | 'PostgreSQL', seed: number) {
   const server = world.process('server')
   const random = new SeededRandom(seed)
   const store = new MemoryBackend('', { clock: server, random, namespace: 'n', warn: () => {}, openDeadlineMs: 1_000 })
-  const openWake = (kind === 'Redis' ? redisLists : postgresChannel)(server)
+  /** `calls` are the protocol messages, and the notifications of PostgreSQL. */
+  const counts = { calls: 0, claims: 0 }
+  const openWake = kind === 'Redis' ? redisLists(server) : postgresChannel(server, counts)
   const logger = pino({ level: 'silent' })
-  const counts = { claims: 0 }
 
   /** The queues that a full claim announces. Redis stops at the queue that fills the claim. */
   async function backlogsOf(claim, { jobs }) {
@@ -98,6 +100,7 @@ export function virtualFleet(kind: 'Redis' | 'PostgreSQL', seed: number) {
       if (claim?.scan?.length > 0) Object.assign(result, await scan(claim.scan, claim, result.dueInMs))
       await after(process, ONE_WAY_MS)
       if (sendsHints) for (const queue of queuesToWake(type, request, reply)) wake.ready(queue ?? 'default')
+      counts.calls += 1
       counts.claims += request.claims?.length ?? 0
       for (const queue of backlogs) onJobsLeft(queue)
       if (result?.more === false) for (const queue of claim.queues) wake.drained?.(queue)

@@ -1,6 +1,6 @@
 // A worker whose handler blocks the event loop on command: `spin` for a duration, or `spinUntil` a file exists. `wait`
 // waits for a line and then tries to write, and `held` waits for the command to block.
-// The last argument is the optional lease of the job type. Prints every store call of the main thread, and the events
+// The last argument is the optional lease of the job type. Prints the store calls of the main thread, and the events
 // of the worker and the abort signal. The line `freeze` stops the process until it receives SIGCONT.
 import { existsSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
@@ -33,7 +33,8 @@ const ways = {
 
 let callsInFlight = 0
 const hf = await connect((type) => {
-  say('call', type)
+  // The heartbeat has its own timer, which may be the first to fire after a freeze. It touches no job.
+  if (type !== 'worker.heartbeat') say('call', type)
   callsInFlight += 1
   return () => {
     callsInFlight -= 1

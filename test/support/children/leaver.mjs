@@ -1,6 +1,7 @@
 // Uses a store, closes it, and must then exit by itself. Prints any uncaught error.
-const dist = process.env.HOLDFAST_DIST ?? new URL('../../../dist', import.meta.url).pathname
-const { connect, defineJob, handle, inThread } = await import(`${dist}/src/index.js`)
+import { importBuilt } from './built.mjs'
+
+const { connect, defineJob, handle, inThread } = await importBuilt('index')
 const [, , url, namespace, how] = process.argv
 const say = (...words) => process.stdout.write(`${words.join(' ')}\n`)
 

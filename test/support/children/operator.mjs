@@ -1,11 +1,10 @@
 // Serves a dashboard and prints its port. It is killed after storing a given number of jobs, before the reply arrives.
 import { createServer } from 'node:http'
+import { importBuilt } from './built.mjs'
 import { args, openRaw, say } from './store.mjs'
 
-const dist = process.env.HOLDFAST_DIST ?? new URL('../../../dist', import.meta.url).pathname
-const load = (file) => import(`${dist}/src/${file}.js`)
 const [{ connectWith }, { systemClock, systemTimers }, { systemRandom }, { dashboard }] = await Promise.all(
-  ['client/client', 'core/clock', 'core/random', 'adapters/node'].map(load),
+  ['client/client', 'core/clock', 'core/random', 'adapters/node'].map(importBuilt),
 )
 let left = Number(args[0])
 const backend = await openRaw()

@@ -1,13 +1,12 @@
 // Shared setup for child processes: the build under test, the store and namespace, and input from the parent.
 import { createInterface } from 'node:readline'
+import { importBuilt } from './built.mjs'
 
-const dist = process.env.HOLDFAST_DIST ?? new URL('../../../dist', import.meta.url).pathname
-
-export const holdfast = await import(`${dist}/src/index.js`)
-const { openBackend } = await import(`${dist}/src/backends/open.js`)
-const { connectWith } = await import(`${dist}/src/client/client.js`)
-const { systemClock, systemTimers } = await import(`${dist}/src/core/clock.js`)
-const { systemRandom } = await import(`${dist}/src/core/random.js`)
+export const holdfast = await importBuilt('index')
+const { openBackend } = await importBuilt('backends/open')
+const { connectWith } = await importBuilt('client/client')
+const { systemClock, systemTimers } = await importBuilt('core/clock')
+const { systemRandom } = await importBuilt('core/random')
 
 const [, , url, namespace, ...rest] = process.argv
 export const args = rest

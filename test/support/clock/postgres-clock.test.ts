@@ -50,10 +50,14 @@ async function wait(setting: string): Promise<Wait> {
   const [holder, waiter] = [await connect(), await connect()]
   await holder.query('SELECT pg_advisory_lock(1)')
   await waiter.query(`SET ${setting}`)
-  const ended = rejection(waiter.query('SELECT pg_advisory_lock(1)'))
+  // A short timeout can end the wait between two polls.
+  let hasEnded = false
+  const ended = rejection(waiter.query('SELECT pg_advisory_lock(1)')).finally(() => {
+    hasEnded = true
+  })
   await pollFor('the wait', async () => {
     const { rowCount } = await holder.query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")
-    return rowCount === 1 || undefined
+    return rowCount === 1 || hasEnded || undefined
   })
   return { ended }
 }

@@ -1,7 +1,7 @@
 /** Tests what works through the test transaction pooler, and what session state is lost. */
 import { Client, type ClientConfig } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { eventually, gate, rejection, within } from '../event.ts'
+import { eventually, rejection, within } from '../event.ts'
 import { pollFor } from '../poll.ts'
 import { TransactionPooler } from './pooler.ts'
 import { PostgresServer } from './postgres-server.ts'
@@ -78,20 +78,15 @@ describe('the transaction pooler', () => {
     const client = await open()
     const notices: string[] = []
     client.on('notification', ({ channel }) => notices.push(channel))
-    const direct = await server.connect()
-    const isNotified = gate()
-    direct.on('notification', () => isNotified.open())
-    await direct.query('LISTEN c')
     await client.query('LISTEN c')
     const heard = await client.query('SELECT pg_listening_channels() AS name')
     expect(heard.rows).toEqual([])
     await server.query("NOTIFY c, 'told'")
-    await isNotified.passed
+    await eventually(() => pooler.droppedNotifications === 1, 'the notification reaches the idle connection')
     for (let n = 0; n < 4; n += 1) await pidOf(client)
     expect(notices).toEqual([])
     await client.query("SET application_name = 'mine'")
     expect((await client.query('SHOW application_name')).rows).toEqual([{ application_name: '' }])
-    await direct.end()
   })
 
   it('breaks named prepared statements', async () => {

@@ -68,6 +68,10 @@ export class TransactionPooler {
     return { clients: this.#clients.size, backends }
   }
 
+  get droppedNotifications(): number {
+    return [...this.#pools.values()].reduce((sum, pool) => sum + pool.droppedNotifications, 0)
+  }
+
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => {
       this.#server.close(() => resolve())
@@ -193,6 +197,7 @@ type Taker = (backend: Backend | Error) => void
 /** The server connections of one user and database. */
 class Pool {
   size = 0
+  droppedNotifications = 0
   /** The parameters and key that the first server connection received at login. */
   greeting: readonly Buffer[] = []
   readonly #options: PoolerOptions
@@ -242,6 +247,7 @@ class Pool {
     socket.write(this.#startup)
     socket.on('data', (piece) => {
       for (const message of messages.of(piece)) {
+        if (backend.client === null && message.toString('latin1', 0, 1) === 'A') this.droppedNotifications += 1
         if (isReady) answer(backend, message)
         else if (message.toString('latin1', 0, 1) !== 'Z') reported.push(message)
         else {

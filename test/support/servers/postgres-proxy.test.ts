@@ -21,8 +21,8 @@ beforeEach(async () => {
 })
 afterEach(() => proxy.close())
 
-async function open(timeoutMs = 10_000): Promise<Client> {
-  const client = new Client({ connectionString: server.urlOf({ port: proxy.port }), query_timeout: timeoutMs })
+async function open(): Promise<Client> {
+  const client = new Client({ connectionString: server.urlOf({ port: proxy.port }), query_timeout: 10_000 })
   client.on('error', () => {})
   await client.connect()
   return client
@@ -33,6 +33,8 @@ const backends = async (): Promise<number> =>
   Number((await server.query("SELECT count(*) AS n FROM pg_stat_activity WHERE backend_type = 'client backend'"))[0]?.n)
 
 const INSERT = { text: 'INSERT INTO t VALUES ($1)', values: [1] }
+const SHORT_TIMEOUT = { query_timeout: 500 }
+const WAIT = { timeout: 10_000, interval: 10 }
 const LOST = /ECONNRESET|terminated unexpectedly/
 
 describe('the fault proxy with PostgreSQL', () => {
@@ -88,12 +90,12 @@ describe('the fault proxy with PostgreSQL', () => {
   })
 
   it('blackhole: neither side receives anything, and a later connection works', async () => {
-    const client = await open(500)
+    const client = await open()
     await client.query('BEGIN')
     await client.query(INSERT)
     proxy.set('blackhole')
-    expect((await rejection(client.query('COMMIT'))).message).toBe('Query read timeout')
-    expect(await backends()).toBe(2)
+    expect((await rejection(client.query({ text: 'COMMIT', ...SHORT_TIMEOUT }))).message).toBe('Query read timeout')
+    await expect.poll(backends, WAIT).toBe(2)
     expect(await count()).toBe(0)
     proxy.set('pass')
     await (await open()).query(INSERT)
@@ -101,10 +103,10 @@ describe('the fault proxy with PostgreSQL', () => {
   })
 
   it('dropReplies: the server executes the request and the driver waits', async () => {
-    const client = await open(500)
+    const client = await open()
     proxy.set({ mode: 'dropReplies', when: isQuery })
-    expect((await rejection(client.query(INSERT))).message).toBe('Query read timeout')
-    expect(await count()).toBe(1)
+    expect((await rejection(client.query({ ...INSERT, ...SHORT_TIMEOUT }))).message).toBe('Query read timeout')
+    await expect.poll(count, WAIT).toBe(1)
   })
 
   it('reset: an idle driver notices the reset', async () => {

@@ -3,6 +3,7 @@
  * folder, while a kill, shutdown or restart keeps the folder, port and settings. A start takes about half a second, so
  * a test file shares one server and gives each test its own database or schema.
  */
+
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { setTimeout } from 'node:timers/promises'
 import { Client, type ClientConfig } from 'pg'
 import { within } from '../event.ts'
 import { pollFor } from '../poll.ts'
+import { StartupError } from '../startup-error.ts'
 import { launchInContainer } from './container.ts'
 import { freePort } from './free-port.ts'
 import {
@@ -95,7 +97,7 @@ export class PostgresServer {
       } catch (error) {
         const wasTaken = (await server.log()).includes('Address already in use')
         await server.stop()
-        if (!wasTaken || attempt === PORT_TRIES) throw error
+        if (!wasTaken || attempt === PORT_TRIES) throw new StartupError('PostgreSQL', error)
       }
     }
   }

@@ -113,6 +113,7 @@ describe('the fault proxy', () => {
     const socket = await open()
     proxy.set('dropReplies')
     expect(await isSilent(ask(socket, 'INCR n'))).toBe(true)
+    await eventually(() => proxy.counters.droppedReplies > 0, 'the reply')
     expect(await count()).toBe('1')
     expect(proxy.counters.droppedReplies).toBe(1)
   })
@@ -173,7 +174,12 @@ describe('the fault proxy', () => {
     const socket = await open()
     proxy.set({ mode: 'flapping', upMs: 30, downMs: 30 })
     expect(await within(next(socket), 'the reset')).toBe('ECONNRESET')
-    expect(await ask(dial(), 'PING')).toBe('ECONNRESET')
+    // A busy machine can miss a whole down phase.
+    const answerWhileDown = await eventually(async () => {
+      const answer = await ask(dial(), 'PING')
+      return proxy.counters.refused > 0 && answer
+    }, 'a refused connection')
+    expect(answerWhileDown).toBe('ECONNRESET')
     await eventually(async () => (await ask(dial(), 'PING')) === '+PONG\r\n', 'it is up again')
   })
 

@@ -2,9 +2,12 @@
  * A private Redis Cluster of a test: masters with a replica each, all slots served. Nodes can be killed, and slots can be moved
  * one by one, with a stop half way, so that clients meet MOVED, ASK and TRYAGAIN.
  */
+
 import keySlot from 'cluster-key-slot'
 import { pollFor } from '../poll.ts'
+import { StartupError } from '../startup-error.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
+import { service } from './services.ts'
 
 export interface RedisClusterOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
   readonly masters?: number
@@ -43,6 +46,7 @@ export class RedisCluster {
 
   /** Starts the nodes, assigns the slots, and resolves when every node reports a healthy cluster. */
   static async start(options: RedisClusterOptions = {}): Promise<RedisCluster> {
+    await service('redis') // A missing program is not a startup error.
     const { masters = 3, replicas = 1, nodeTimeoutMs = 2000, ...server } = options
     const started = await Promise.allSettled(
       Array.from({ length: masters * (1 + replicas) }, () =>
@@ -56,7 +60,7 @@ export class RedisCluster {
       return cluster
     } catch (error) {
       await cluster.stop()
-      throw error
+      throw new StartupError('Redis Cluster', error)
     }
   }
 

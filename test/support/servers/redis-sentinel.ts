@@ -2,8 +2,11 @@
  * A private Redis master with replicas and Sentinels. The master can be killed, frozen or demoted, so that clients must
  * find the new one. The old master returns as a replica, or still acts as master for a while.
  */
+
 import { pollFor } from '../poll.ts'
+import { StartupError } from '../startup-error.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
+import { service } from './services.ts'
 
 export interface RedisSentinelsOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
   readonly replicas?: number
@@ -37,6 +40,7 @@ export class RedisSentinels {
 
   /** Resolves when every Sentinel knows all others and all replicas, so that a failover can succeed. */
   static async start(options: RedisSentinelsOptions = {}): Promise<RedisSentinels> {
+    await service('redis') // A missing program is not a startup error.
     const { replicas = 1, sentinels = 3, downAfterMs = 1000, ...server } = options
     const started: RedisServer[] = []
     const start = async (each: RedisServerOptions): Promise<RedisServer> => {
@@ -58,7 +62,7 @@ export class RedisSentinels {
       return made
     } catch (error) {
       await Promise.all(started.map((each) => each.stop()))
-      throw error
+      throw new StartupError('Redis Sentinel', error)
     }
   }
 

@@ -2,11 +2,13 @@
  * A private Redis server on a free port, in its own folder. It exits with the test process. `stop` removes the folder,
  * while a kill or restart keeps the folder, port and configuration.
  */
+
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { within } from '../event.ts'
+import { StartupError } from '../startup-error.ts'
 import { launchInContainer } from './container.ts'
 import { freePort } from './free-port.ts'
 import { launchLocally, ServerFolder, type ServerProcess } from './server-process.ts'
@@ -57,6 +59,7 @@ export class RedisServer {
 
   /** Starts a server and resolves once it answers. */
   static async start(options: RedisServerOptions = {}): Promise<RedisServer> {
+    await service('redis') // A missing program is not a startup error.
     for (let attempt = 1; ; attempt += 1) {
       const server = new RedisServer(await freePort(), await ServerFolder.make('redis'), options)
       try {
@@ -66,7 +69,7 @@ export class RedisServer {
       } catch (error) {
         const wasTaken = (await server.log()).includes('Address already in use')
         await server.stop()
-        if (!wasTaken || attempt === PORT_TRIES) throw error
+        if (!wasTaken || attempt === PORT_TRIES) throw new StartupError('Redis', error)
       }
     }
   }

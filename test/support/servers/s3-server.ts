@@ -1,9 +1,11 @@
 /** A real S3-compatible server on loopback, with one bucket. */
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CreateBucketCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3'
 import { CLEANUP, clientOptions, serverCommand } from '../../../scripts/seaweedfs.mjs'
 import { pollFor } from '../poll.ts'
+import { StartupError } from '../startup-error.ts'
 import { freePort } from './free-port.ts'
 import { launchLocally, ServerFolder } from './server-process.ts'
 
@@ -30,5 +32,5 @@ export async function startS3(attemptsLeft = 3): Promise<S3Server> {
   const log = readFileSync(logPath, 'utf8')
   await folder.remove()
   if (attemptsLeft > 1 && log.includes('address already in use')) return startS3(attemptsLeft - 1)
-  throw new Error(`SeaweedFS did not start: ${log}`)
+  throw new StartupError('SeaweedFS', log)
 }

@@ -1,6 +1,6 @@
 /**
  * Finds the servers and tools for the tests, once per run. It tries a local program, then a container, then (on Debian
- * as root) a package. If all three fail it throws, so the tests of a store are never skipped.
+ * as root) a package. If all three fail it throws, so Linux never skips the tests of a store.
  * Containers come before packages because they do not change the machine. They use the host network and the same folder
  * paths, so ports, restarts, freezing, the test clock and power cuts work as with local programs.
  */
@@ -9,6 +9,7 @@ import { existsSync } from 'node:fs'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { requirePosix, UnavailableError } from '../platform.ts'
 import { containers } from './container.ts'
 
 export type Place =
@@ -98,6 +99,7 @@ const NEEDS: Readonly<Record<ServiceName, Need>> = {
     programs: [
       ...(process.env.HOLDFAST_CHROMIUM ? [process.env.HOLDFAST_CHROMIUM] : []),
       ...['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'],
+      ...(process.platform === 'darwin' ? ['/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'] : []),
     ],
     problem: () => null,
     image: null,
@@ -246,10 +248,19 @@ const DECIDED = 'HOLDFAST_TEST_SERVICES'
 
 const found = new Map<keyof Services, Promise<Place>>()
 
+/** macOS uses only installed programs, because its containers do not share the host's network and processes. */
+async function findOnThisMachine(name: keyof Services): Promise<Place> {
+  if (process.platform === 'linux') return findService(name)
+  requirePosix('test servers and browsers')
+  const local = await findLocal(NEEDS[name], thisMachine)
+  if (typeof local === 'string') throw new UnavailableError(`needs ${NEEDS[name].what}`)
+  return local
+}
+
 /** Where this run takes a service from. */
 export function service(name: keyof Services): Promise<Place> {
   const decided = (JSON.parse(process.env[DECIDED] ?? '{}') as Partial<Services>)[name]
-  const place = found.get(name) ?? (decided === undefined ? findService(name, thisMachine) : Promise.resolve(decided))
+  const place = found.get(name) ?? (decided === undefined ? findOnThisMachine(name) : Promise.resolve(decided))
   found.set(name, place)
   return place
 }

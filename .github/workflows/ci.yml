@@ -1,0 +1,75 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  linux:
+    name: ${{ matrix.part }}, Node ${{ matrix.node }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { part: core, node: 20 }
+          - { part: core, node: 24 }
+          - { part: stores, node: 20 }
+          - { part: servers, node: 20 }
+          - { part: runtimes, node: 20 }
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # Tests build earlier releases from their commits.
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      # The runner's image has Chrome, Python and a C compiler.
+      - name: Install the servers
+        run: |
+          sudo apt-get update -q
+          sudo apt-get install -y -q --no-install-recommends redis-server postgresql pgbouncer
+      - name: Install ffmpeg
+        if: matrix.part == 'stores'
+        run: sudo apt-get install -y -q --no-install-recommends ffmpeg
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'stores' || matrix.part == 'servers'
+        with:
+          init-shell: none
+      - run: bash .ci/run ${{ matrix.part }}
+
+  # The commands of the README, in the default shell of each system.
+  readme:
+    name: ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - name: Install the servers
+        if: runner.os == 'macOS'
+        run: brew install redis postgresql@17
+      - run: npm ci
+      - run: npm start
+      - run: npm test
+      - run: npm run test:stores

@@ -1,0 +1,45 @@
+// Runs Vitest, and returns the result of each file. A rarely lost job looks just like a flaky test, so a file is rerun
+// only if its server or browser failed to start.
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const VITEST = fileURLToPath(new URL('../node_modules/vitest/vitest.mjs', import.meta.url))
+const REPORTER = fileURLToPath(new URL('./test-report.mjs', import.meta.url))
+/** More startup failures than this point to a broken installation. */
+const RERUNS_MAX = 5
+
+const hasFailed = ({ errors, tests }) => errors.length > 0 || tests.some(({ state }) => state === 'failed')
+
+/** `options` are those of `spawnSync`. */
+export function runVitest(args, options) {
+  const folder = mkdtempSync(join(tmpdir(), 'holdfast-test-'))
+  const report = join(folder, 'report.json')
+  const command = [VITEST, ...args, '--run', '--reporter=default', `--reporter=${REPORTER}`]
+  const env = { ...process.env, ...options.env, HOLDFAST_TEST_REPORT: report }
+  const { status } = spawnSync(process.execPath, command, { ...options, env })
+  try {
+    const { files, errors } = JSON.parse(readFileSync(report, 'utf8'))
+    if (status !== 0 && errors.length === 0 && !files.some(hasFailed)) errors.push(`Vitest exited with ${status}`)
+    return { files, errors }
+  } catch (error) {
+    return { files: [], errors: [`could not read the Vitest report: ${error.message}`] }
+  } finally {
+    rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** Reruns each file with only startup errors once, and replaces its result. */
+export function rerunStartupFailures(run, options) {
+  if (run.files.filter((result) => result.hasOnlyStartupErrors).length > RERUNS_MAX) return run
+  const errors = [...run.errors]
+  const files = run.files.map((result) => {
+    if (!result.hasOnlyStartupErrors) return result
+    const rerun = runVitest([result.file, `--project=${result.project}`], options)
+    errors.push(...rerun.errors)
+    return { ...(rerun.files.find(({ name }) => name === result.name) ?? result), wasRerun: true }
+  })
+  return { files, errors }
+}
