@@ -51,7 +51,7 @@ test('the published figures are the stored results, each from five runs of its p
 test('the README names a peer that wins a row, even if that row is not a headline', () => {
   const report = { ours: { median: 2 }, peer: { name: 'dbos', median: 1 }, machine: {}, node: 'v24' }
   const readme = (ratio: number) => filesOf({ 'postgres/signal': { report: { ...report, ratio } } }, root)['README.md']
-  expect(readme(0.5)).toContain('- On PostgreSQL, tuned DBOS: signal to a waiting workflow (0.5)')
+  expect(readme(0.5)).toContain('Some rivals (tuned DBOS) beat Holdfast on latency.')
   expect(readme(2)).not.toContain('tuned DBOS')
 })
 

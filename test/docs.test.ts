@@ -80,6 +80,11 @@ test('every link leads to a file and a heading that exist', () => {
   expect(brokenLinks(root, pages)).toEqual([])
 })
 
+test('no page of the manual links to the internals, which the package omits', () => {
+  const isInternal = (path: string): boolean => path.startsWith(join(root, 'docs/internals'))
+  expect(DOCS.filter((page) => !isInternal(page) && linksOf(page).some(({ path }) => isInternal(path)))).toEqual([])
+})
+
 test('an index links to every page', () => {
   const index = join(root, 'docs/README.md')
   const targetsOf = (page: string): string[] => linksOf(page).map(({ path }) => path)

@@ -2,6 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { parseSync } from 'rolldown/utils'
+import { normalizePath } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { WARNINGS } from '../src/core/warning-codes.ts'
 import { MUTANTS } from './mutants/catalog.mjs'
@@ -12,7 +14,7 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 function filesBelow(folder: string, ending: string): string[] {
   return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith(ending))
-    .map((entry) => relative(root, join(entry.parentPath, entry.name)))
+    .map((entry) => normalizePath(relative(root, join(entry.parentPath, entry.name))))
     .sort()
 }
 
@@ -31,7 +33,7 @@ const IMPORT = /^(?:import|export)\s+(type\s)?[^'"]*?from\s+'([^']+)'|import\('(
 function importsOf(file: string): Import[] {
   return [...read(file).matchAll(IMPORT)].map(([, type, from, dynamic]) => {
     const target = from ?? dynamic ?? ''
-    const to = target.startsWith('.') ? relative(root, resolve(root, dirname(file), target)) : target
+    const to = target.startsWith('.') ? normalizePath(relative(root, resolve(root, dirname(file), target))) : target
     return { from: file, to, isType: type !== undefined }
   })
 }
@@ -44,6 +46,7 @@ const imports = source.flatMap(importsOf)
  */
 const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['core', /^src\/(core\/|(manifest\.d|worker-file)\.ts$)/],
+  ['http', /^src\/http\//],
   ['partitions', /^src\/partitions\//],
   ['lua', /^src\/lua\//],
   ['backends', /^src\/backends\//],
@@ -74,6 +77,7 @@ const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['xstate', /^src\/xstate\//],
   ['adapters', /^src\/adapters\//],
   ['ai', /^src\/ai\//],
+  ['move', /^src\/move\//],
   ['importer', /^src\/importer\//],
   ['cli', /^src\/cli\//],
   // The thread entry point imports workers, and nothing imports it.
@@ -117,7 +121,7 @@ describe('imports', () => {
 
   test('of workers stay apart from the engine', () => {
     const allowed =
-      /^src\/core\/(steps\/.*|programs\/.*|errors|event-names|failure|clock|call-order|import-module|live-output|snooze|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|failure-properties|type-checks|value-limits))\.ts$/
+      /^src\/core\/(steps\/.*|programs\/.*|errors|event-names|failure|clock|call-order|call-site|import-module|live-output|snooze|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|failure-properties|type-checks|value-limits))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
       /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|batches\/batch-arguments|pool\/run-message)|definitions\/(deduplication|event|input-validation|label|middleware|named-limit|sequence))\.ts$/
@@ -142,6 +146,13 @@ describe('imports', () => {
     expect(imports.filter(({ to }) => to === ENTRY)).toEqual([])
   })
 
+  test('read import.meta in one file, because the build moves code out of its folder', () => {
+    const readers = source.filter(
+      (file) => read(file).includes('import.meta') && parseSync(file, read(file)).module.importMetas.length > 0,
+    )
+    expect(readers).toEqual(['src/worker-file.ts'])
+  })
+
   test('of packages happen in one place each', () => {
     const wrong = imports.filter(({ from, to }) => {
       const owner = Object.entries(OWNERS).find(([name]) => to === name || to.startsWith(`${name}/`))
@@ -152,7 +163,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|importer\/import-bullmq|xstate\/export\/formats|client\/archive-admin|client\/entities\/entity-admin|client\/jobs\/(large|outdated)-jobs|client\/memory-reports|adapters\/node|core\/(heap|programs\/start-helper|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(hash-tag|nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|worker-file|importer\/import-bullmq|move\/(mark|move|reopen)|xstate\/export\/formats|client\/archive-admin|client\/entities\/entity-admin|client\/jobs\/(large|outdated)-jobs|client\/(full-health|memory-reports)|adapters\/node|core\/(heap|programs\/start-helper|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(hash-tag|nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )

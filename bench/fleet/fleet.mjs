@@ -88,6 +88,11 @@ export class Fleet {
     }
   }
 
+  /** With the option `waitsAfterBlock`, waits until a blocked event loop no longer makes the workers claim more often. */
+  async recover() {
+    if (this.options.waitsAfterBlock) await Promise.all(this.#members.map((member) => member.call('recover')))
+  }
+
   drain() {
     return this.until(() => this.#unfinished.size === 0)
   }

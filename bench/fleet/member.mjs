@@ -2,6 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SIDES } from './sides.mjs'
 
+/** After its event loop was blocked, a worker does not rely on its peers for this long (see `claim-timer.ts`). */
+const DISTRUST_MS = 60_000
+
 process.env.HOLDFAST_LOG ??= 'error'
 const options = JSON.parse(process.argv[2])
 const side = SIDES[options.side](options)
@@ -9,6 +12,7 @@ const now = () => performance.timeOrigin + performance.now()
 const pad = 'x'.repeat(options.payloadBytes)
 const runs = []
 let producer
+let blockedAt = Number.NEGATIVE_INFINITY
 
 async function handler({ id, dueAt, workMs }, scheduledFor) {
   const latency = now() - (dueAt ?? Number(scheduledFor))
@@ -22,8 +26,9 @@ const commands = {
   async startWorkers(services) {
     const { startWorker } = await side
     // Clients that start at once in one process would use up each other's connection timeouts on a busy machine.
-    for (const service of services) await startWorker(service, handler)
+    for (const service of services) await startWorker(service, handler, () => (blockedAt = now()))
   },
+  recover: () => sleep(Math.max(0, blockedAt + DISTRUST_MS - now())),
   async openProducer() {
     producer = await (await side).openProducer()
   },

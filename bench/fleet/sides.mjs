@@ -22,14 +22,16 @@ async function holdfast(options) {
   }
 
   return {
-    async startWorker(service, handler) {
+    async startWorker(service, handler, onBlocked) {
       const hf = await open()
       if (kind === 'stream') {
         const consume = (events) => Promise.all(events.map(({ value }) => handler(value)))
         return hf.stream(STREAM, { partitions }).consume('readers', consume, withoutThread)
       }
       const handlers = [handle(types[service], (input, ctx) => handler(input, ctx.scheduledFor))]
-      return hf.worker({ queues, concurrency, handlers, ...withoutThread })
+      const worker = await hf.worker({ queues, concurrency, handlers, ...withoutThread })
+      worker.on('blocked', onBlocked)
+      return worker
     },
     async openProducer() {
       const hf = await open()

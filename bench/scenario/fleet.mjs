@@ -55,6 +55,7 @@ async function ratesOf({ fleet, network, server }, action = () => sleep(fleet.op
 }
 
 async function runWorkload(name, setup, idle) {
+  await setup.fleet.recover()
   let rates
   const runs = await WORKLOADS[name].run(setup.fleet, async (action) => {
     rates = await ratesOf(setup, action)
@@ -81,6 +82,7 @@ async function runFleet(setup) {
   await fleet.producer.call('add', fleet.newJob())
   await sleep(workers === 1 ? LONE_SETTLE_MS : SETTLE_MS)
   await fleet.drain()
+  await fleet.recover()
   const rows = []
   const idle = workloads.includes('idle') && (await ratesOf(setup))
   const perWorker = idle && { idleCalls: idle.calls / workers, idleBytes: idle.bytes / workers }

@@ -1,6 +1,7 @@
 /** Tests `--blobs`, and the `doctor` check of the blob store. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { connect } from 'holdfast'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { type BlobStore, fileBlobs } from '#dist/src/blobs/blobs.js'
@@ -15,8 +16,8 @@ const blobs = fileBlobs(join(folder, 'blobs'))
 const app = join(folder, 'app.mjs')
 writeFileSync(
   app,
-  `import { defineJob, handle } from ${JSON.stringify(join(DIST, 'src/index.js'))}
-  import { fileBlobs } from ${JSON.stringify(join(DIST, 'src/blobs/blobs.js'))}
+  `import { defineJob, handle } from ${JSON.stringify(pathToFileURL(join(DIST, 'src/index.js')))}
+  import { fileBlobs } from ${JSON.stringify(pathToFileURL(join(DIST, 'src/blobs/blobs.js')))}
   export const blobs = fileBlobs(new URL('blobs', import.meta.url))
   export default [handle(defineJob('shout'), (text) => text.toUpperCase())]`,
 )

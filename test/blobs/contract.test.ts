@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { fileBlobs } from '#dist/src/blobs/blobs.js'
 import { temporaryFolder } from '../support/cli.ts'
+import { requirePosix } from '../support/platform.ts'
 import { blobStoreContract } from './contract.suite.ts'
 
 const folder = temporaryFolder()
@@ -18,6 +19,7 @@ test.each([
   ['750', '700', '600'],
   ['1777', '700', '600'],
 ])('in a folder with mode %s, subfolders get %s and blobs get %s under a strict umask', async (mode, below, file) => {
+  requirePosix('file modes')
   const root = mkdtempSync(join(folder, 'group-'))
   chmodSync(root, mode)
   const umask = process.umask(0o077)

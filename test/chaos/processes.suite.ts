@@ -4,9 +4,10 @@
  */
 import { join } from 'node:path'
 import { connect } from 'holdfast'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { START_MS } from '../support/child.ts'
+import { ignoringOutages } from '../support/outages.ts'
 import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -58,8 +59,8 @@ export function processesSuite({ jobs, field: make }: Chaos): void {
     chaosStore = await make()
     folder = await ServerFolder.make('chaos')
   })
+  afterEach(() => Promise.all(members.splice(0).map(({ child }) => child.kill())))
   afterAll(async () => {
-    await Promise.all(members.map(({ child }) => child.kill()))
     await chaosStore?.stop()
     await folder?.remove()
   })
@@ -75,7 +76,7 @@ export function processesSuite({ jobs, field: make }: Chaos): void {
  */
 async function crashAmongLastAttempts(): Promise<void> {
   const place = { url: chaosStore.url, namespace: 'last-attempts', ledger: join(folder.path, 'last-attempts') }
-  const hf = await connect(chaosStore.url, { namespace: place.namespace })
+  const hf = ignoringOutages(await connect(chaosStore.url, { namespace: place.namespace }))
   const jobsOf = (length: number, maxAttempts: number, input: object = {}) =>
     Array.from({ length }, () => ({ job: 'task', input, options: { maxAttempts } }))
   const poison = { crashesFirst: true }
@@ -109,7 +110,11 @@ async function crashAmongLastAttempts(): Promise<void> {
     })
   }
   start('last')
-  await pollFor('all jobs have ended', async () => ((await haveAllEnded()) ? true : undefined))
+  await pollFor('all jobs have ended', async () => {
+    if (await haveAllEnded()) return true
+    const workers = members.map(({ child }) => ({ wasKilled: child.wasKilled, errors: child.errors }))
+    throw new Error(JSON.stringify({ counts: (await hf.stats()).counts, workers }))
+  })
   const [jobs, ledger] = [await everyJob(hf), readLedger(place.ledger)]
   expect(deadWithoutRun(jobs, ledger, idleSlots).slice(0, 20)).toEqual([])
   expect(jobs.filter(({ id, maxAttempts }) => (ledger.runs.get(id)?.length ?? 0) > maxAttempts)).toEqual([])

@@ -44,6 +44,7 @@ async function play(hf: Holdfast, chaosStore: ChaosStore, crew: readonly Member[
   const random = new SeededRandom(seed)
   const allReady = () => Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
   await allReady()
+  const firstLines = crew.flatMap(({ child }) => child.lines.map((line) => line.split(' ')))
   let kills = 0
   for (const until = performance.now() + SECONDS * 1_000; performance.now() < until; kills += 1) {
     // This delay paces the kills. It does not wait for a condition.
@@ -65,7 +66,8 @@ async function play(hf: Holdfast, chaosStore: ChaosStore, crew: readonly Member[
   for (const { id, lastAt, missed: count } of await hf.schedules()) {
     const ticks = jobs.flatMap((job) => (job.scheduleId === id ? (job.scheduledFor ?? 0) : [])).sort((a, b) => a - b)
     const distance = id === 'every' ? 1_000 : 2_000
-    const [first = 0] = ticks
+    // If the workers are slow to start, the first tick is counted as missed and has no job.
+    const first = Math.min(...firstLines.flatMap(([, schedule, nextAt]) => (schedule === id ? Number(nextAt) : [])))
     expect(ticks).toEqual([...new Set(ticks)])
     expect(ticks.filter((at) => (at - first) % distance !== 0)).toEqual([])
     expect(ticks.at(-1)).toBe(lastAt)

@@ -11,6 +11,7 @@ import { rejection } from '../support/event.ts'
 import { checkedHealth, healthNaming } from '../support/health.ts'
 import { pollFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { FaultProxy } from '../support/servers/proxy.ts'
 import { RedisCluster } from '../support/servers/redis-cluster.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { storeOptions } from '../support/store-options.ts'
@@ -20,6 +21,7 @@ afterEach(() => stage.clear())
 
 const task = defineJob<string | Buffer>('task')
 const PAYLOAD = 'x'.repeat(100_000)
+const POLL = { timeout: 20_000 }
 
 async function limitMemory(server: RedisServer, shareOfUsed: number): Promise<void> {
   const used = /used_memory:(\d+)/.exec(String(await server.command('INFO', 'memory')))?.[1]
@@ -72,6 +74,19 @@ describe('Redis', () => {
     expect(await commandsFor(true)).toEqual(['time:calls=1'])
   })
 
+  it('lets doctor name a full server that is too distant for the inspection of health()', async () => {
+    const server = await stage.server()
+    await (await stage.client(server.url)).enqueue(task, '')
+    await server.command('CONFIG', 'SET', 'maxmemory', 1)
+    const proxy = await FaultProxy.start({ upstream: server.port })
+    stage.defer(() => proxy.close())
+    proxy.set({ mode: 'delay', ms: 100 })
+    const env = { HOLDFAST_URL: `redis://127.0.0.1:${proxy.port}`, HOLDFAST_LOG: 'silent' }
+    const { stdout } = await runInProcess(['doctor', '--namespace', stage.namespace], env)
+    expect(stdout).toContain('store_full')
+    expect(stdout).not.toMatch(/store_unchecked|not measured/)
+  }, 60_000)
+
   it('names each Cluster primary that is full', async () => {
     const cluster = await RedisCluster.start({ replicas: 0 })
     stage.defer(() => cluster.stop())
@@ -104,16 +119,20 @@ describe('Redis', () => {
     await server.command('CONFIG', 'SET', 'maxmemory', 9_000_000)
 
     const remedy = /retention.*holdfast purge QUEUE --state completed/
-    expect(await logLine('STORE_FULL')).toMatch(remedy)
+    // If the limit drops between the write check and INFO, the warning has the same advice in another order.
+    for (const advice of ['retention', 'holdfast purge QUEUE --state completed'])
+      expect(await logLine('STORE_FULL')).toContain(advice)
     expect(await rejection(hf.enqueue(task, ''))).toMatchObject({ message: expect.stringMatching(remedy) })
     expect((await healthNaming(hf, remedy)).ok).toBe(true)
     expect((await cli('doctor')).stdout).toContain('store_full')
-    expect((await cli('explain', delayed.id)).stdout).toMatch(remedy)
+    // Like health(), explain and the dashboard give up on an inspection that takes over a second.
+    await expect.poll(async () => (await cli('explain', delayed.id)).stdout, POLL).toMatch(remedy)
     const get = (path: string, user = {}) =>
       hf.dashboard({ authorize: () => user })(new Request(`http://localhost/api/${path}`))
-    expect(((await (await get('overview')).json()) as Overview).verdicts[0]).toMatchObject({ kind: 'store_full' })
+    const firstFinding = async () => ((await (await get('overview')).json()) as Overview).verdicts[0]
+    await expect.poll(firstFinding, POLL).toMatchObject({ kind: 'store_full' })
     for (const path of ['overview', `jobs/${delayed.id}`]) {
-      expect(await (await get(path)).text()).toContain('store_full')
+      await expect.poll(async () => (await get(path)).text(), POLL).toContain('store_full')
       expect(await (await get(path, { queues: ['default'] })).text()).not.toContain('store_full')
     }
     await hf.maintain()

@@ -9,6 +9,7 @@ import { connect } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { runCli, runJson, startCli, temporaryFolder } from '../support/cli.ts'
 import { eventually } from '../support/event.ts'
+import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 
 interface Demo {
@@ -69,8 +70,11 @@ describe('demo', () => {
       'node_modules/skipped.js': 'no',
       '.git/skipped': 'no',
     })
-    writeFileSync(Buffer.concat([Buffer.from(`${folder}/`), Buffer.from([0x66, 0xff, 0xfe])]), 'not UTF-8')
-    symlinkSync(join(folder, 'a.txt'), join(folder, 'link'))
+    // Only Linux allows a name that is not valid Unicode.
+    const name = process.platform === 'linux' ? Buffer.from([0x66, 0xff, 0xfe]) : Buffer.from('f')
+    writeFileSync(Buffer.concat([Buffer.from(`${folder}/`), name]), 'not UTF-8')
+    // On Windows, a link to a file needs a privilege.
+    if (process.platform !== 'win32') symlinkSync(join(folder, 'a.txt'), join(folder, 'link'))
     const result = await demo(folder, url)
     expect(result).toMatchObject({
       run: 1,
@@ -132,6 +136,7 @@ describe('demo', () => {
   })
 
   it('prints the resume command when interrupted, and resumes', async () => {
+    requirePosix('signals')
     const { folder, url } = makeFolder({ 'a.txt': 'x', 'b.txt': 'y' })
     const run = startCli(['demo', folder, '--url', url])
     // Pause the queue so that the run cannot finish before the signal arrives.

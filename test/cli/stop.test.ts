@@ -45,6 +45,7 @@ export default ({ act, file }) => {
 }`
 
 const MODULE = `
+import { existsSync } from 'node:fs'
 import { defineJob, handle, inThread } from ${DIST_INDEX}
 import run from './handler.mjs'
 const module = new URL('./handler.mjs', import.meta.url)
@@ -53,7 +54,23 @@ const all = {
   thread: inThread(defineJob('thread'), module),
   process: inThread(defineJob('process'), module, { isolation: 'process' }),
 }
-const { types, ...options } = JSON.parse(process.env.WORKER_OPTIONS)
+const { types, killAfterFiles, ...options } = JSON.parse(process.env.WORKER_OPTIONS)
+// A handler can still be terminated before its program has started, so the kill grace lasts until these files exist.
+if (killAfterFiles !== undefined) {
+  // No other timer has this delay.
+  options.killGrace = 1_234_567
+  const { systemTimers } = await import(${DIST_INDEX.replace('src/index.js', 'src/core/clock.js')})
+  const { set } = systemTimers
+  systemTimers.set = (callback, delayMs, ...args) => {
+    if (delayMs !== options.killGrace) return set(callback, delayMs, ...args)
+    const timer = setInterval(() => {
+      if (!killAfterFiles.every((file) => existsSync(file))) return
+      clearInterval(timer)
+      callback()
+    }, 50)
+    return timer
+  }
+}
 export default {
   handlers: Object.entries(all).flatMap(([type, handler]) => (types.includes(type) ? [handler] : [])),
   concurrency: 2,
@@ -207,7 +224,7 @@ it.each(STORES)('a worker exits when all its slots are lost, so that it can be r
   const { hf, work, job } = await stage('stuck', store)
   const options = { timeout: 100, maxAttempts: 1 }
   const jobs = [await job('thread', 'sleep', options), await job('thread', 'sleep', options)]
-  const run = work()
+  const run = work({ killAfterFiles: jobs.map(({ file }) => `${file}.sleeper`) })
   await Promise.all(jobs.map(({ pid }) => pid()))
   const { code, stderr } = await within(run.ended, 'the process ends')
   expect(code).not.toBe(0)
@@ -220,7 +237,7 @@ it('work --until-empty reports the problem and exits when all its slots are lost
   const { work, job } = await stage('stuck-until-empty')
   const options = { timeout: 100, maxAttempts: 1 }
   const jobs = [await job('thread', 'sleep', options), await job('thread', 'sleep', options)]
-  const run = work({}, ['--until-empty'])
+  const run = work({ killAfterFiles: jobs.map(({ file }) => `${file}.sleeper`) }, ['--until-empty'])
   await Promise.all(jobs.map(({ pid }) => pid()))
   const { code, stdout, stderr } = await within(run.ended, 'the process ends')
   expect({ isFailure: code !== 0, stdout }).toEqual({ isFailure: true, stdout: '' })

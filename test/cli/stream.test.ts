@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { expect, it } from 'vitest'
 import { runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
+import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 
 const url = 'memory:streams-of-commands'
@@ -54,6 +55,7 @@ it('streams and stream show events and groups, reset a group and prune old event
 })
 
 it('tail prints the last events and follows new ones until it receives a signal', async () => {
+  requirePosix('signals')
   const file = `sqlite:${join(temporaryFolder(), 'jobs.db')}`
   const hf = await connect(file, { logger: silent })
   const orders = hf.stream('orders')

@@ -1,6 +1,6 @@
 /** `job --graph`, `enqueue --after` and `replay --children` on an in-memory store. */
 import { connect, defineJob, handle } from 'holdfast'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { runInProcess } from '../support/cli.ts'
 import { silent } from '../support/silent.ts'
 
@@ -71,7 +71,11 @@ it("shows the result of a schedule's last run, and replays each dead letter once
   await hf.runSchedule('nightly')
   const fail = handle(report, () => Promise.reject(new Error('no paper')))
   await hf.runUntilEmpty({ handlers: [fail] })
+  // The age of the run is printed in milliseconds only for a second.
+  vi.useFakeTimers({ toFake: ['Date'], now: Number((await hf.list({ queue: 'reports' })).jobs[0]?.finishedAt) })
+  onTestFinished(() => void vi.useRealTimers())
   const { stdout: text } = await holdfast('schedules')
+  vi.useRealTimers()
   expect(text).toMatch(/nightly .* dlq \d+ ms ago/)
   expect(text).toMatch(/the last run of nightly, reports\/\w+, failed: no paper\n/)
   expect(JSON.parse((await holdfast('schedules', '--json')).stdout)).toMatchObject({

@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
 import { runRedraft, runTalk, runVideo, startTalk } from '../support/pipeline.ts'
+import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 
 const folder = temporaryFolder()
@@ -68,6 +69,7 @@ describe('watch', () => {
   })
 
   it('follows a job of another process, and stops quietly on Ctrl-C or a closed pipe', async () => {
+    requirePosix('signals')
     const url = `sqlite:${join(folder, 'watch.db')}`
     const { hf } = await open(url)
     const { id, finish } = await startTalk(hf, 'first ')

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { cliOnFile, runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
+import { requirePosix } from '../support/platform.ts'
 
 const folder = temporaryFolder()
 
@@ -70,6 +71,8 @@ describe('--resource', () => {
 })
 
 describe('SIGTERM to every process', () => {
+  beforeAll(() => requirePosix('signals'))
+
   const FLAGS = '--resource cpu=2 --resource gpu=1'
   const signalModel = () => process.kill(Number(readFileSync(join(folder, 'model.pid'), 'utf8')), 'SIGTERM')
 

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { runJson, startCli, temporaryFolder } from '../support/cli.ts'
+import { requirePosix } from '../support/platform.ts'
 
 const folder = temporaryFolder()
 
@@ -30,6 +31,7 @@ async function startWorkerOn(name: string, waitMs: number) {
 
 describe('work', () => {
   it.each(['SIGTERM', 'SIGINT'] as const)('lets handlers finish on %s and exits with 0', async (signal) => {
+    requirePosix('signals')
     const { run, id, env } = await startWorkerOn(`${signal}.db`, 400)
     run.child.kill(signal)
     const { code, stdout } = await run.ended
@@ -39,6 +41,7 @@ describe('work', () => {
   })
 
   it('--until-empty releases jobs that are still running at --stop-deadline', async () => {
+    requirePosix('signals')
     const env = { HOLDFAST_URL: `sqlite:${join(folder, 'until-empty.db')}` }
     const { id } = await runJson<{ id: string }>(['enqueue', 'wait', '600000'], { env })
     const args = ['work', './wait.mjs', '--json', '--until-empty', '--stop-deadline', '50ms']
@@ -61,6 +64,7 @@ describe('work', () => {
   })
 
   it('exits immediately with 1 on the second signal', async () => {
+    requirePosix('signals')
     const { run } = await startWorkerOn('twice.db', 60_000)
     run.child.kill('SIGINT')
     // Repeat the signal, because two signals sent together can be delivered as one.

@@ -4,13 +4,17 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { FAILED_SEEDS } from '../failed-seeds.ts'
 import { ALONE, STORES, type StoreName } from '../projects.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
+const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs')
 const LIST_MS = 300_000
-const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) => join('test', path))
+const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) =>
+  normalizePath(`test/${path}`),
+)
 
 const NEEDS_TRANSACTIONS = /transaction|enqueueTx|after a rollback/
 const NEEDS_STORED_DATA = /restart|database size/
@@ -24,12 +28,12 @@ interface Listed {
 }
 
 async function list(set: string, ...args: string[]): Promise<readonly Listed[]> {
-  const { stdout } = await promisify(execFile)(join(ROOT, 'node_modules/.bin/vitest'), ['list', ...args, '--json'], {
+  const { stdout } = await promisify(execFile)(process.execPath, [VITEST, 'list', ...args, '--json'], {
     cwd: ROOT,
     env: { ...process.env, HOLDFAST_TEST_SET: set },
     maxBuffer: 2 ** 28,
   })
-  return (JSON.parse(stdout) as Listed[]).map((each) => ({ ...each, file: relative(ROOT, each.file) }))
+  return (JSON.parse(stdout) as Listed[]).map((each) => ({ ...each, file: normalizePath(relative(ROOT, each.file)) }))
 }
 
 it(

@@ -92,6 +92,10 @@ export class Harness {
       timers: systemTimers,
       random: systemRandom,
       options: { logger: silent, ...options, namespace },
+    }).catch(async (error: unknown) => {
+      // Windows cannot remove the file of a store that is still open.
+      await opened.close()
+      throw error
     })
     this.#clients.push(client)
     return client

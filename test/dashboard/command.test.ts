@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { createServer } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 import { type CliProcess, runCli, startCli } from '../support/cli.ts'
+import { requirePosix } from '../support/platform.ts'
 
 const running: CliProcess[] = []
 afterEach(async () => {
@@ -25,6 +26,7 @@ async function start(): Promise<{ readonly dashboard: CliProcess; readonly link:
 }
 
 test('exchanges the key in the link for a cookie and removes it from the URL', async () => {
+  requirePosix('signals')
   const { dashboard, link } = await start()
   const { origin } = new URL(link)
   expect(await (await fetch(origin, { headers: { accept: 'text/html' } })).text()).toMatch(/^Open the link printed/)

@@ -121,6 +121,7 @@ test('lists each worker with its running jobs', async () => {
   })
   const { id } = await hf.enqueue(job, {})
   await started.passed
+  await eventually(async () => (await hf.workers())[0], 'the first heartbeat')
   const { workers } = await apiClient().get<Workers>('workers')
   expect(workers).toMatchObject([{ id: 'w-1', isAlive: true, jobs: [{ id, state: 'running' }] }])
   over.open()

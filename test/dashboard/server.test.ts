@@ -30,7 +30,7 @@ describe('the page', () => {
       session.on('Debugger.scriptParsed', ({ params }) => loaded.push(params.url))
       session.post('Debugger.enable')
       const sources = () => loaded.filter((url) => /^file:.*js$/.test(url)).map((url) => readFileSync(new URL(url), 'utf8'))
-      const definitions = [/icon-[0-9A-Z]{8}[.]svg.{0,40}gzip/, /class DashboardServer|DashboardServer ?= ?class/]
+      const definitions = [/icon-[0-9A-Z]{8}[.]svg.{0,40}gzip/s, /class DashboardServer|DashboardServer ?= ?class/]
       const count = () => definitions.filter((each) => sources().some((source) => each.test(source))).length
       const hf = await connect('memory:')
       const dashboard = hf.dashboard()

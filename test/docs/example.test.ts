@@ -1,7 +1,7 @@
 /** Runs the introductory examples exactly as printed, in a project set up as the README describes. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { removeFolder, requirePosix } from '../support/platform.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 let folder = ''
@@ -24,7 +25,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   for (const child of children) child.kill('SIGKILL')
-  await rm(folder, { recursive: true, force: true })
+  removeFolder(folder)
 })
 
 /** Saves a JavaScript example of a page as `name`. `index` counts the page's examples from 0. */
@@ -79,12 +80,14 @@ test('testing your jobs: the example is a test that passes', async () => {
 })
 
 test('stopping a service: the worker finishes its job before it exits', async () => {
+  requirePosix('signals')
   const child = await start('docs/operations/graceful-shutdown.md', 'worker.mjs')
   const exit = once(child, 'exit')
   await once(child.stdout, 'data')
   const hf = await connect(`sqlite:${join(folder, 'jobs.db')}`)
-  const job = await hf.enqueue('nap', { ms: 500 })
-  while ((await hf.get(job.id))?.state === 'queued') await once(AbortSignal.timeout(10), 'abort')
+  const job = await hf.enqueue('nap', { ms: 1_500 })
+  // A claimed job is released if its handler has not started. Jobs start in order, so a later result proves the start.
+  await (await hf.enqueue('nap', { ms: 0 })).result()
   child.kill('SIGTERM')
   expect(await exit).toEqual([0, null])
   expect((await hf.get(job.id))?.output).toBe('rested')

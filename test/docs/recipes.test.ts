@@ -1,13 +1,14 @@
 /** Runs the hot reload, Node cluster and autoscaling recipes exactly as printed in docs/operations. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { removeFolder, requirePosix } from '../support/platform.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -21,7 +22,7 @@ beforeAll(async () => {
   await symlink(join(root, 'node_modules', 'prom-client'), join(modules, 'prom-client'), 'junction')
 })
 
-afterAll(() => rm(project, { recursive: true, force: true }))
+afterAll(() => removeFolder(project))
 
 /** Saves the code block of a page whose first line is the comment `// name`. */
 async function saveRecipe(page: string, name: string): Promise<void> {
@@ -76,6 +77,7 @@ test('hot reload: five reloads leave one client and one worker with the newest h
 })
 
 test('Node cluster: one scrape adds up process metrics and counts store metrics once', async () => {
+  requirePosix('signals')
   await saveRecipe('monitoring.md', 'cluster.mjs')
   const [url, port] = [`sqlite:${join(project, 'cluster.db')}`, await freePort()]
   const hf = await connect(url)

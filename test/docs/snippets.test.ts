@@ -10,8 +10,8 @@
  * - `<!-- declare: sendEmail, db -->` declares stand-ins for application code, typed `any`, for the rest of the page.
  * - A block whose first line is a comment with a file name, such as `// jobs.js`, can be imported as './jobs.js' on its
  *   page. Imports of other application files, and of packages that are not installed here, are typed `any`.
- * - `ts` blocks are checked in strict mode. `js` blocks need no annotations or null checks, but a wrong method, option
- *   or argument fails.
+ * - `ts` blocks are checked as strictly as after `tsc --init`. `js` blocks need no annotations or null checks, but a
+ *   wrong method, option or argument fails.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -41,7 +41,7 @@ export declare const hf: Holdfast
 export declare const ctx: JobContext
 export declare const standIn: any
 export type standIn = any
-export declare const process: NodeJS.Process & { env: Record<string, string> }
+export declare const process: Omit<NodeJS.Process, 'env'> & { env: any }
 `
 /** Diagnostics that only ask for an annotation or a null check: implicit any, a value of unknown type, possibly null. */
 const NEEDS_ANNOTATION =
@@ -147,6 +147,8 @@ function compile(modules: Map<string, string>): string {
     types: ['node'],
     paths: { ...Object.fromEntries(entries), '#prelude': ['./prelude.ts'] },
     strict: true,
+    exactOptionalPropertyTypes: true,
+    noUncheckedIndexedAccess: true,
     useUnknownInCatchVariables: false,
     checkJs: true,
     allowImportingTsExtensions: true,
@@ -233,6 +235,12 @@ const PLANTED_PAGE = 'docs/guides/planted-mistakes.md'
 const FIRST_EXAMPLE = blocksOf(read('README.md')).find(({ language }) => language === 'js')?.code
 const FIRST_EXAMPLE_PAGE = 'docs/guides/readme-as-typescript.md'
 
+/** The blocks that mount a handler in a web framework have no job input to annotate, so they must be valid TypeScript. */
+const MOUNTS = PAGES.filter((page) => TYPE_CHECKED.test(page))
+  .flatMap((page) => blocksOf(read(page)))
+  .filter(({ language, code }) => language === 'js' && /from '(express|fastify|hono|koa)'/.test(code))
+const MOUNTS_PAGE = 'docs/guides/mounts-as-typescript.md'
+
 let problems: string[] = []
 const problemsOf = (page: string): string[] => problems.filter((problem) => problem.startsWith(`${page}:`))
 
@@ -242,6 +250,7 @@ beforeAll(() => {
       ...PAGES.map((page) => [page, read(page)] as const),
       [PLANTED_PAGE, PLANTED.join('\n')],
       [FIRST_EXAMPLE_PAGE, ['```ts', FIRST_EXAMPLE, '```'].join('\n')],
+      [MOUNTS_PAGE, MOUNTS.flatMap(({ code }) => ['```ts', code, '```']).join('\n')],
     ]),
   )
   // After a syntax error that only the compiler finds, it reports no type errors. No page may pass in that case.
@@ -260,6 +269,11 @@ test('reports each planted mistake on its line, and nothing else', () => {
 test('the first example of README.md is also valid in strict TypeScript', () => {
   expect(FIRST_EXAMPLE).toContain('hf.enqueue(')
   expect(problemsOf(FIRST_EXAMPLE_PAGE)).toEqual([])
+})
+
+test('the examples for web frameworks are also valid in strict TypeScript', () => {
+  expect(MOUNTS.length).toBeGreaterThanOrEqual(4)
+  expect(problemsOf(MOUNTS_PAGE)).toEqual([])
 })
 
 for (const page of PAGES)

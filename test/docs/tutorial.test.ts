@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import { requirePosix } from '../support/platform.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const page = readFileSync(join(root, 'docs/guides/tutorial.md'), 'utf8')
@@ -44,6 +45,7 @@ function createProject(): string {
 }
 
 test('the commands of the tutorial print what the page shows', async () => {
+  requirePosix('signals')
   const cwd = createProject()
   let id = ''
   let worker: ChildProcess | undefined

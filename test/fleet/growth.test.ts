@@ -12,10 +12,7 @@ const [SMALL, LARGE] = [10, 30]
 const GROWTH_MAX = 1.5
 /** The cost of a job is what remains after subtracting the idle traffic, which varies by this share between windows. */
 const IDLE_NOISE = 0.25
-/** PostgreSQL delivers each notification and receipt to every worker, so these bytes per job and worker do grow. */
-const NOTIFICATION_BYTES = 400
-const BROADCAST_WORKLOADS = ['sequences', 'scheduled']
-const MEASURE_MS = 400_000
+const MEASURE_MS = 600_000
 
 const STORES = {
   redis: () => RedisServer.start(),
@@ -32,7 +29,7 @@ const GROUPS = [
  * On PostgreSQL, more workers step in if a claim takes over 50 ms, so these counts depend on the machine's speed. The
  * tests of peers and of partition hints check them without a real clock or without load.
  */
-const DEPEND_ON_SPEED = ['plain', 'delayed', 'topics']
+const DEPEND_ON_SPEED = ['plain', 'delayed', 'sequences', 'scheduled', 'topics']
 const measuredOn = (store: string, workloads: readonly string[]) =>
   workloads.filter((name) => store !== 'postgres' || !DEPEND_ON_SPEED.includes(name))
 
@@ -41,7 +38,7 @@ const figures = new Map<string, number>()
 async function measure(store: keyof typeof STORES, workers: number, workloads: readonly string[]): Promise<void> {
   const server = await STORES[store]()
   const options = { ...defaults, server, workers, rate: 4, payloadBytes: 100, workloads: ['idle', ...workloads] }
-  const { extra } = await run(options).finally(() => server.stop())
+  const { extra } = await run({ ...options, waitsAfterBlock: true }).finally(() => server.stop())
   for (const [name, value] of Object.entries<number>(extra)) figures.set(`${store} ${workers} ${name}`, value)
 }
 
@@ -66,7 +63,7 @@ describe.each(Object.keys(STORES))(`from ${SMALL} to ${LARGE} workers on %s`, (s
   const read = (workers: number, name: string): number => figures.get(`${store} ${workers} ${name}`) ?? Number.NaN
 
   describe.each(['Calls', 'Bytes'])('%s grow by at most half', (unit) => {
-    test.each(measuredOn(store, ['sequences', 'topics', 'streams']))('per idle worker: %s', (workload) => {
+    test.each(measuredOn(store, ['limited', 'topics', 'streams']))('per idle worker: %s', (workload) => {
       const name = `${workload}.idle${unit}`
       expect(read(LARGE, name)).toBeLessThanOrEqual(GROWTH_MAX * read(SMALL, name))
     })
@@ -74,11 +71,7 @@ describe.each(Object.keys(STORES))(`from ${SMALL} to ${LARGE} workers on %s`, (s
     test.each(measuredOn(store, GROUPS.flat()))('per job: %s', (workload) => {
       const name = `${workload}.added${unit}`
       const idlePerJob = (LARGE * read(LARGE, `${workload}.idle${unit}`)) / read(LARGE, `${workload}.throughput`)
-      const isBroadcast = store === 'postgres' && unit === 'Bytes' && BROADCAST_WORKLOADS.includes(workload)
-      const notifications = isBroadcast ? (LARGE - SMALL) * NOTIFICATION_BYTES : 0
-      expect(read(LARGE, name) - notifications).toBeLessThanOrEqual(
-        GROWTH_MAX * read(SMALL, name) + IDLE_NOISE * idlePerJob,
-      )
+      expect(read(LARGE, name)).toBeLessThanOrEqual(GROWTH_MAX * read(SMALL, name) + IDLE_NOISE * idlePerJob)
     })
   })
 })

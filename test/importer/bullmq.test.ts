@@ -92,7 +92,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   async function runJobs(): Promise<unknown[]> {
     const inputs: unknown[] = []
     const handlers = [handle(defineJob('step', { queue: 'work' }), (input) => void inputs.push(input))]
-    await hf.runUntilEmpty({ handlers, queues: ['work'], concurrency: 1 })
+    await hf.runUntilEmpty({ handlers, queues: ['work'], concurrency: 1, prefetch: 0 })
     return inputs
   }
 
@@ -244,8 +244,10 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   })
 
   it('shows a progress bar on a terminal, and warns of connected workers', async () => {
-    await app.queue(prefix, 'work').add('step', {})
+    const queue = app.queue(prefix, 'work')
+    await queue.add('step', {})
     await app.worker(prefix, 'work').waitUntilReady()
+    await vi.waitUntil(async () => (await queue.getWorkers()).length > 0, { timeout: TIMEOUT_MS })
     let screen = ''
     const terminal = { isTTY: true, write: (text: string) => (screen += text) }
     expect(await dispatch(command(), { env: {}, stdout: terminal, stderr: terminal })).toBe(0)

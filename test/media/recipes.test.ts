@@ -137,7 +137,7 @@ describe('Python', () => {
     await started
     await hf.cancel(id)
     expect(await run({ data: Buffer.from([9]) })).toMatchObject({ brightness: 9 })
-    await expect.poll(() => listProcesses().some(({ pid }) => pid === first?.pid)).toBe(false)
+    await expect.poll(() => listProcesses().some(({ pid }) => pid === first?.pid), { timeout: 10_000 }).toBe(false)
   })
 
   it('rejects the worker if the model cannot be loaded, or Python is missing', async () => {

@@ -10,11 +10,11 @@
  *
  * @typedef {{ guard: string, change: 'drop' | 'true' | 'false', file: string, store?: string, test: string }} Mutant
  */
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseAst } from 'rolldown/parseAst'
-import { writeTexts } from '../../scripts/texts.mjs'
+import { readText, writeTexts } from '../../scripts/texts.mjs'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 const compiled = join(root, '.compiled')
@@ -27,9 +27,7 @@ export function findMarkers() {
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path)),
     )
     .filter((file) => /\.(ts|lua|sql)$/.test(file))
-    .flatMap((file) =>
-      [...readFileSync(join(root, file), 'utf8').matchAll(MARKER)].map(([, guard]) => ({ guard, file })),
-    )
+    .flatMap((file) => [...readText(join(root, file)).matchAll(MARKER)].map(([, guard]) => ({ guard, file })))
 }
 
 /** The syntax nodes of a tree, parents first. Blocks are skipped unless `entersBlocks` is set. */
@@ -65,7 +63,7 @@ function changeLuaOrSql(text, offset, change) {
 /** Returns the mutated text of `file`. For TypeScript this is the compiled module, which keeps its comments. */
 export function mutate({ guard, change }, file) {
   const isTypeScript = file.endsWith('.ts')
-  const text = readFileSync(isTypeScript ? join(compiled, file.replace(/\.ts$/, '.js')) : join(root, file), 'utf8')
+  const text = readText(isTypeScript ? join(compiled, file.replace(/\.ts$/, '.js')) : join(root, file))
   const marker = [...text.matchAll(MARKER)].find(([, name]) => name === guard)
   if (marker === undefined) throw new Error('the marker is missing from the build; run "npm run build"')
   const mutated = (isTypeScript ? changeJavaScript : changeLuaOrSql)(text, marker.index + marker[0].length, change)

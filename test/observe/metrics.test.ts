@@ -11,6 +11,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { METRICS } from '#dist/src/observe/metric-list.js'
 import { startCli, temporaryFolder } from '../support/cli.ts'
 import { eventually, rejection } from '../support/event.ts'
+import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 import { linesOf, valueIn } from './exposition.ts'
@@ -285,6 +286,7 @@ it.each([
   ['127.0.0.1', []],
   ['localhost', ['--metrics-host', 'localhost']],
 ])('holdfast work --metrics-port serves metrics on %s with %j', async (host, flags) => {
+  requirePosix('signals')
   const folder = temporaryFolder()
   const contract = `{ type: 'greet', queue: 'default', retry: null, timeoutMs: null, maxCrashes: 3, keepResultMs: null, input: null, output: null }`
   writeFileSync(join(folder, 'greet.mjs'), `export default [{ kind: 'inline', contract: ${contract}, run: () => 1 }]`)

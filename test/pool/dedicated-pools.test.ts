@@ -4,8 +4,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, inThread, type JobContract, retry } from 'holdfast'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventsOf, eventually, nextEvent, rejection } from '../support/event.ts'
+import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 import { handlerUrl } from '../support/thread-pool.ts'
 
@@ -160,6 +161,7 @@ describe.each(['thread', 'process'] as const)('a module with setup() in a %s', (
 })
 
 it('a thread that is stuck in a native call of its teardown() does not block its successor', async () => {
+  requirePosix('shell programs')
   const fifo = join(folder, 'fifo')
   execFileSync('mkfifo', [fifo])
   await hf.worker({
@@ -181,6 +183,8 @@ it('a shared pool has no more members than its resources can keep busy', async (
 })
 
 describe('maxMemoryMb', () => {
+  beforeAll(() => requirePosix('memory limits'))
+
   const limited = (options: object = {}) =>
     inThread(embed, model, { isolation: 'process', maxMemoryMb: 400, ...options })
 

@@ -7,7 +7,7 @@ import { closeSync, constants, mkdtempSync, openSync, rmSync, writeFileSync } fr
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { LostSlots } from '#dist/src/actors/pool/lost-slots.js'
 import type { PoolOptions } from '#dist/src/actors/pool/pool-actor.js'
 import type { ThreadOutcome, ThreadRun } from '#dist/src/actors/pool/thread-run.js'
@@ -15,6 +15,7 @@ import { systemTimers } from '#dist/src/core/clock.js'
 import { DEFAULTS } from '#dist/src/core/options/config.js'
 import { type IsolationOptions, parseIsolation } from '#dist/src/definitions/isolation.js'
 import { codeOf, eventually, gate, within } from '../support/event.ts'
+import { requirePosix } from '../support/platform.ts'
 import { areGone } from '../support/process-tree.ts'
 import { killPid, writtenPid } from '../support/servers/pid-file.ts'
 import { behaviour, failure, handlerUrl, output, recorder, TestPool, task } from '../support/thread-pool.ts'
@@ -89,6 +90,8 @@ describe.each(KINDS)('a %s', (isolation) => {
 })
 
 describe('a thread that cannot be terminated', () => {
+  beforeAll(() => requirePosix('shell programs'))
+
   it('is replaced after a second, and its slot counts as lost until it exits', async () => {
     const changes: string[] = []
     const recovered = gate()
@@ -141,6 +144,8 @@ describe('a thread that cannot be terminated', () => {
 })
 
 describe('a process', () => {
+  beforeAll(() => requirePosix('signals and process groups'))
+
   it('is killed during a native call, together with the programs that its handler started', async () => {
     const pool = await opened({ isolation: 'process' })
     const file = join(folder, 'pid')

@@ -79,7 +79,8 @@ it.each(['thread', 'process'] as const)(
     expect(problems.join()).toContain("jobs of type 'task' are blocked: handler module")
     expect(problems.join()).toContain('a transient failure')
     await (await hf.enqueue(other, 'at once')).result()
-    expect(await hf.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
+    // Each time the backoff ends, the job is claimed and released again.
+    await expect.poll(() => hf.get(id), { timeout: 10_000 }).toMatchObject({ state: 'queued', attempts: 0 })
     module.fail(0)
     await pollFor('it has run', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     expect(await hf.get(id)).toMatchObject({ attempts: 1 })

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { PoolActor } from '#dist/src/actors/pool/pool-actor.js'
@@ -89,7 +89,7 @@ describe.each(['thread', 'process'] as const)('a handler module in a %s', (kind)
     async (type, file, text, problem) => {
       await expect(poolOf([write([type, file, text])]).start()).rejects.toMatchObject({
         code: 'HANDLER_MODULE_INVALID',
-        message: expect.stringContaining(`type ${type}/${file}: failed to load: ${problem}`),
+        message: expect.stringContaining(`type ${type}${sep}${file}: failed to load: ${problem}`),
       })
     },
   )

@@ -1,6 +1,7 @@
 /** Tests handlers in threads and processes: outcomes, isolation from every kind of crash, aborts and kills. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { ThreadRun } from '#dist/src/actors/pool/thread-run.js'
+import { eventually } from '../support/event.ts'
 import { failure, output, recorder, TestPool, task } from '../support/thread-pool.ts'
 
 // Guarantees: F5, O3.
@@ -160,10 +161,15 @@ describe.each(['thread', 'process'] as const)('a %s', (isolation) => {
       await small.actor.start()
       try {
         const at = (input: object) => small.run(input)
-        const beside = at({ act: 'untilAborted' })
+        const { services, seen } = recorder()
+        const beside = small.run({ act: 'untilAborted' }, services)
         const { kind, code, message } = failure(await at({ act: 'fillsHeap' }).outcome)
         expect({ kind, code }).toEqual({ kind: 'crashed', code: 'PANIC' })
-        expect(message).toMatch(/ran out of memory \((ERR_WORKER_OUT_OF_MEMORY|SIGABRT)\).*maxHeapMb is 24/)
+        const abort = process.platform === 'win32' ? '134' : 'SIGABRT'
+        expect(message).toMatch(
+          new RegExp(`ran out of memory \\((ERR_WORKER_OUT_OF_MEMORY|${abort})\\).*maxHeapMb is 24`),
+        )
+        await eventually(() => seen.logs.length > 0, 'the other handler has started')
         beside.abort({ code: 'SHUTTING_DOWN', message: 'enough' })
         expect(output(await beside.outcome)).toMatchObject({ code: 'SHUTTING_DOWN' })
         expect(output(await at({ act: 'echo', value: 1 }).outcome)).toBe(1)

@@ -6,6 +6,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { sendSignal } from '#dist/src/core/programs/kill-programs.js'
 import { ProcCache, type ProcessCache, PsCache } from '#dist/src/core/programs/process-cache.js'
+import { requirePosix } from '../support/platform.ts'
 
 const CACHES = process.platform === 'linux' ? [ProcCache, PsCache] : [PsCache]
 let now = 0
@@ -19,6 +20,7 @@ afterEach(() => {
 
 /** Starts a process group with a leader, its child, and a program whose parent has exited. */
 async function startGroup() {
+  requirePosix('shell programs')
   const script = 'orphan=$(sleep 600 >/dev/null & echo $!); sleep 600 & echo $$ $! $orphan; wait'
   const leader = childProcess.spawn('sh', ['-c', script], { detached: true })
   const pid = Number(leader.pid)

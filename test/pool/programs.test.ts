@@ -4,10 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, inThread, retry, type ThreadOptions } from 'holdfast'
 import { pino } from 'pino'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { listProcesses, listWithPs } from '#dist/src/core/programs/process-table.js'
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { listProcesses, listWithPs, readProcessFile } from '#dist/src/core/programs/process-table.js'
 import { Child } from '../support/child.ts'
 import { eventually, nextEvent, rejection } from '../support/event.ts'
+import { requireLinux } from '../support/platform.ts'
 import { areGone, childrenOf } from '../support/process-tree.ts'
 import { killWritten, writtenPid } from '../support/servers/pid-file.ts'
 import { handlerUrl } from '../support/thread-pool.ts'
@@ -40,6 +41,8 @@ const untilGone = (...pids: number[]) => eventually(() => areGone(pids), 'the pr
 const perform = async (act: string): Promise<unknown> => (await hf.enqueue(job, act)).result()
 const logged = (): string => (existsSync(join(folder, 'log')) ? readFileSync(join(folder, 'log'), 'utf8') : '')
 
+beforeAll(() => requireLinux('/proc and setsid'))
+
 describe.each(['thread', 'process'] as const)('the programs of a %s', (isolation) => {
   async function start(options: ThreadOptions = {}, killGrace = 50) {
     const handlers = [inThread(job, module, { isolation, ...options })]
@@ -65,8 +68,8 @@ describe.each(['thread', 'process'] as const)('the programs of a %s', (isolation
     await hf.cancel(running.id)
     await rejection(running.result())
     // The programs of a process are adopted and collected by the system.
-    const parentOf = (): string | undefined => readFileSync(`/proc/${program}/stat`, 'utf8').split(' ')[3]
-    expect(existsSync(`/proc/${program}`) && parentOf() === String(process.pid)).toBe(false)
+    const parent = readProcessFile(program, 'stat').split(' ')[3]
+    expect(parent).not.toBe(String(process.pid))
   })
 
   // Guarantees: F18.

@@ -159,7 +159,7 @@ describe('when no more threads can be created', () => {
     // Runs a copy of the build in a separate process, and deletes its thread file after the start.
     cpSync(dist, join(folder, 'dist'), { recursive: true })
     cpSync(join(root, 'package.json'), join(folder, 'package.json'))
-    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'))
+    symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction')
     writeFileSync(join(folder, 'handler.mjs'), 'export default (code) => process.exit(code)')
     writeFileSync(
       join(folder, 'main.mjs'),

@@ -8,6 +8,7 @@ import { rehearse } from 'holdfast/testing'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Child } from '../support/child.ts'
 import { codeOf, eventually, nextEvent, rejection } from '../support/event.ts'
+import { requireLinux, requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 import { handlerUrl } from '../support/thread-pool.ts'
 
@@ -27,7 +28,7 @@ beforeEach(async () => {
   fs.mkdirSync(tmp)
   fs.chmodSync(base, 0o755)
   fs.chmodSync(tmp, 0o1777)
-  vi.stubEnv('TMPDIR', tmp)
+  vi.stubEnv(process.platform === 'win32' ? 'TEMP' : 'TMPDIR', tmp)
   hf = await connect('memory:', { logger: silent })
 })
 
@@ -42,6 +43,7 @@ const startAndStopWorker = async () => (await hf.worker({ handlers: [handle(job,
 
 describe.each(['inline', 'thread', 'process'] as const)('ctx.tempDir() in a handler that runs %s', (place) => {
   it.each(['single', 'batch'])('is private, and is removed however a %s attempt ends', async (kind) => {
+    requirePosix('file modes')
     const batch = kind === 'batch' ? { size: 1 } : undefined
     const inline = batch === undefined ? handle(job, fill) : handleBatch(job, fill, batch)
     const handler = place === 'inline' ? inline : inThread(job, module, { isolation: place, ...(batch && { batch }) })
@@ -87,6 +89,7 @@ describe('ctx.tempDir()', () => {
   })
 
   it('removes a folder in which a program is still writing', async () => {
+    requirePosix('the removal of a folder that is in use')
     const script = `let i = 0; setInterval(() => require('fs').writeFileSync(String(i++), ''), 2)`
     const next = await run(async (ctx) => {
       const cwd = await ctx.tempDir()
@@ -128,6 +131,7 @@ describe('the temporary folders of another worker', () => {
   }
 
   it('stay while it is frozen, and are removed by the next worker after it is killed', async () => {
+    requireLinux('the sockets that show whether a worker is alive')
     const { child, dir } = await startOwner()
     child.signal('SIGSTOP')
     fs.utimesSync(dirname(dir), 0, 0)
@@ -152,6 +156,7 @@ describe('the temporary folders of another worker', () => {
   })
 
   it('are removed by their owner without root privileges, although a subfolder is read-only', async () => {
+    requirePosix('file modes')
     const { child } = await startOwner(String(NOBODY))
     child.send('close')
     await child.line('closed')

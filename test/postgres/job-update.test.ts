@@ -21,7 +21,8 @@ afterAll(async () => {
 
 const waiting = (count: number) =>
   eventually(async () => {
-    const { rows } = await other.query("SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
+    // Inside a transaction, this view omits the sessions that connected after its first read.
+    const rows = await server.query("SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
     return rows.length === count
   }, `${count} wait for the job`)
 

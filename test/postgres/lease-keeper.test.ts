@@ -49,6 +49,8 @@ function stage(): KeeperStage {
 }
 
 const OWN = "FROM pg_stat_activity WHERE application_name = 'holdfast leases'"
+/** The server lists a closed connection until its process has exited, and LISTEN connects in the background. */
+const WAIT = { timeout: 5_000, interval: 25 }
 
 it('replaces a terminated thread, and renews on the main loop meanwhile', async () => {
   await threadDies(stage())
@@ -67,7 +69,7 @@ it('the thread has one connection, and none once the client is closed', async ()
   expect(await server.query(`SELECT pid ${OWN}`)).toHaveLength(1)
   child.send('stop')
   expect(await child.line('threads')).toBe('threads 0')
-  expect(await server.query(`SELECT pid ${OWN}`)).toEqual([])
+  await expect.poll(() => server.query(`SELECT pid ${OWN}`), WAIT).toEqual([])
 })
 
 it('both the store and the thread retry connecting while a pooler is full', async () => {
@@ -113,13 +115,14 @@ it('all namespaces on one pool share one thread, one lease connection and one LI
   for (const hf of clients) expect(await keeperOf(hf)).toEqual(['thread', 'thread'])
   const count = async (name: string) =>
     (await server.query(`SELECT pid FROM pg_stat_activity WHERE application_name = '${name}'`)).length
-  expect([await count('holdfast leases'), await count('shared')]).toEqual([1, 3])
+  await expect.poll(async () => [await count('holdfast leases'), await count('shared')], WAIT).toEqual([1, 3])
   expect(pool.listenerCount('error')).toBe(1)
   for (const hf of clients.splice(1)) await hf.close()
   expect([await count('holdfast leases'), await keeperOf(clients[0] as Holdfast)]).toEqual([1, ['thread', 'thread']])
   await clients[0]?.close()
   await pollFor('nothing is left', async () => (await count('holdfast leases')) === 0 || undefined)
-  expect([await count('shared'), pool.listenerCount('error')]).toEqual([pool.totalCount, 0])
+  await expect.poll(async () => (await count('shared')) - pool.totalCount, WAIT).toBe(0)
+  expect(pool.listenerCount('error')).toBe(0)
 })
 
 it("reads a pool's TLS key and password, which the driver hides", async () => {

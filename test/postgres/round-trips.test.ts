@@ -4,12 +4,16 @@ import { connect, defineEntity, defineJob, type Holdfast, handle, handleEntity }
 import { Client, Pool } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { systemTimers } from '#dist/src/core/clock.js'
 import { TransactionPooler } from '../support/servers/pooler.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { Stage } from '../support/stage.ts'
 
 const BUDGETS = { step: 1, subJob: 26, entityMessage: 5 }
-/** A poll can add round trips to one sample, so the lowest of several samples is checked. */
+/** Shorter timers only delay a call to batch it with others. */
+const POLL_MS_MIN = 20
+const HOUR_MS = 3_600_000
+/** Concurrent calls can add round trips to one sample, so the lowest of several samples is checked. */
 const SAMPLES = 10
 /** Periodic work and cleanup, for which no job waits. */
 const BACKGROUND_MESSAGE = /^(?:worker\.|lease\.|schedule\.|store\.|dependency\.due)/
@@ -26,6 +30,11 @@ afterAll(() => server.stop())
 
 beforeEach(() => {
   stage = new Stage()
+  // A slow machine would fit polls into every sample. No operation may depend on a poll, so none fires.
+  const { set } = systemTimers
+  vi.spyOn(systemTimers, 'set').mockImplementation((run, ms, isBackground) =>
+    set(run, ms < POLL_MS_MIN ? ms : HOUR_MS, isBackground),
+  )
   const message = new AsyncLocalStorage<string>()
   const { call } = PostgresBackend.prototype
   vi.spyOn(PostgresBackend.prototype, 'call').mockImplementation(function (this: PostgresBackend, type, request) {

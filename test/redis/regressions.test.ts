@@ -117,6 +117,8 @@ test('frees the idempotency key and capacity of jobs that were deleted by hand',
     const acks = [{ ...end, id: lease?.id ?? '', token: lease?.token ?? '' }]
     expect((await store.call('job.ackAndClaim', { acks, claims: [], resend: false })).ackResults).toEqual(['gone'])
     expect((await claimed(1)).map(({ id }) => id)).toEqual(['mail/second'])
+    const claimedBy = Date.now()
+    await eventually(() => Date.now() > claimedBy + 1, 'the lease has expired')
     // Second case: the lease expires without an ack. The remains of the first job must not free the second job's key.
     expect((await store.call('job.remove', { ids: ['mail/first'] })).outcomes).toEqual(['not_found'])
     expect(await enqueue(keyed('third'))).toEqual(['deduplicated'])

@@ -3,7 +3,7 @@
  * fake `Date`.
  */
 import { spawnSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, expect, test, vi } from 'vitest'
 
@@ -51,7 +51,7 @@ test('rejects with TIMERS_REPLACED if the timers were replaced before the packag
   // Use a child process, because this process has already loaded the package.
   const script = `
     globalThis.setTimeout = () => ({ unref() {} })
-    const { connect } = await import(${JSON.stringify(`${DIST}/src/index.js`)})
+    const { connect } = await import(${JSON.stringify(pathToFileURL(`${DIST}/src/index.js`))})
     await connect('memory:').then(() => console.log('connected'), ({ code }) => console.log(code))
     process.exit()`
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '--eval', script], { encoding: 'utf8' })

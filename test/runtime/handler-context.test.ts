@@ -4,6 +4,7 @@ import { connect, defineJob, handle, inThread, type Middleware, retry } from 'ho
 import { pino } from 'pino'
 import { expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../support/cli.ts'
+import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
 
 const STEPS = new URL('../support/handlers/step-context.mjs', import.meta.url)
@@ -86,6 +87,7 @@ it.each<[Middleware, string[]]>([
 })
 
 it('warns of a program that would be killed with the process of its handler', async () => {
+  requirePosix('shell programs')
   const { hf } = await open([])
   const jobs = await hf.enqueueMany(['awaited', 'running', 'detached'].map((input) => ({ job: task, input })))
   await hf.runUntilEmpty({ handlers: [inThread(task, PROGRAMS, { isolation: 'process' })], concurrency: 1 })

@@ -11,6 +11,19 @@ const PROMPT_MS = 120
 /** Each worker wakes the next, and the last idle ones draw late rounds. */
 const CHAIN_MS = 500
 const POLL_GAP_MS = 2_500
+const WINDOW_MS = 60_000
+
+/** Each workload creates four jobs per second, for `WINDOW_MS`. */
+const WORKLOADS = {
+  async scheduled({ client, done, pass }) {
+    for (const id of 'abcd') await done(client.schedule(id, task, {}, { every: '1s' }))
+    await pass(WINDOW_MS)
+  },
+  async sequences({ client, pass }) {
+    for (let index = 0; index < WINDOW_MS / 250; index += 1)
+      await Promise.all([client.enqueue(task, {}, { sequence: `key-${index % 7}` }), pass(250)])
+  },
+}
 
 describe.each(['Redis', 'PostgreSQL'].flatMap((kind) => seeds(1).map((seed) => [kind, seed])))(
   'peers on %s, seed %i',
@@ -38,11 +51,11 @@ describe.each(['Redis', 'PostgreSQL'].flatMap((kind) => seeds(1).map((seed) => [
         for (let added = 0; added < count; added += 1) await add(delay).then(() => fleet.pass(200))
         await fleet.pass(delay)
       }
-      const claimsDuring = async (work) => {
-        const before = fleet.counts.claims
+      const [callsDuring, claimsDuring] = ['calls', 'claims'].map((name) => async (work) => {
+        const before = fleet.counts[name]
         await work()
-        return fleet.counts.claims - before
-      }
+        return fleet.counts[name] - before
+      })
       // Heartbeats introduce the peers, and the race for these jobs lets most of them rest.
       await fleet.pass(6_000)
       for (let added = 0; added < 20; added += 1) await add(10_000 + 400 * added, { ms: 0 })
@@ -50,7 +63,7 @@ describe.each(['Redis', 'PostgreSQL'].flatMap((kind) => seeds(1).map((seed) => [
       runs.length = 0
       const latest = () => Math.max(...runs.map(({ lateMs }) => lateMs))
       const workersUsed = () => new Set(runs.map(({ index }) => index)).size
-      return { ...fleet, client, members, runs, add, addMany, trickle, claimsDuring, latest, workersUsed }
+      return { ...fleet, client, members, runs, add, addMany, trickle, callsDuring, claimsDuring, latest, workersUsed }
     }
 
     it.each([0, 3_000])('need few claims for a job with a delay of %i ms', async (delay) => {
@@ -61,6 +74,19 @@ describe.each(['Redis', 'PostgreSQL'].flatMap((kind) => seeds(1).map((seed) => [
       expect((busy - idle) / 50).toBeLessThan(7)
       expect(latest()).toBeLessThan(PROMPT_MS)
     })
+
+    // On Redis, these counts do not depend on the machine's speed, so the growth test takes them from a real server.
+    if (kind === 'PostgreSQL')
+      it.each(Object.keys(WORKLOADS))('need at most half more calls per job when they triple: %s', async (name) => {
+        const callsPerJob = async (size) => {
+          const fleet = await start(size)
+          const idle = await fleet.callsDuring(() => fleet.pass(WINDOW_MS))
+          const busy = await fleet.callsDuring(() => WORKLOADS[name](fleet))
+          expect(fleet.runs.length).toBeGreaterThan(230)
+          return (busy - idle) / fleet.runs.length
+        }
+        expect(await callsPerJob(30)).toBeLessThanOrEqual(1.5 * (await callsPerJob(10)))
+      })
 
     it.each([
       { concurrency: 6, workMs: 0, claimsMax: 4 },

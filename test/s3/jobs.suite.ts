@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { checkBlobs } from '#dist/src/cli/doctor/blobs.js'
 import { bytesOf, isSame, keysOf } from '../blobs/contract.suite.ts'
 import { keyed } from '../conformance/codec/workload.ts'
+import { checkedHealth } from '../support/health.ts'
 import { pollFor } from '../support/poll.ts'
 import { silent } from '../support/silent.ts'
 import { clientOf, openBucket, proxy } from './bucket.ts'
@@ -42,7 +43,7 @@ describe('jobs with s3Blobs', () => {
     const worker = await hf.worker({ concurrency: 1, killGrace: 10, handlers })
     await small.result()
     const denied = expect.stringMatching(/could not write .*Access Denied/)
-    expect((await hf.health()).warnings).toMatchObject([{ kind: 'blob_error', text: denied }])
+    expect((await checkedHealth(hf)).warnings).toMatchObject([{ kind: 'blob_error', text: denied }])
     await pollFor('the blocker', async () => (await hf.explain(id))?.blockers.find(({ kind }) => kind === 'blob_error'))
     expect((await hf.explain(id))?.summary).toEqual(denied)
     await worker.stop({ deadline: 0 })

@@ -85,7 +85,7 @@ export function featureSuite(urlOf: () => string): void {
       await ctx.progress(50)
       return input
     })
-    await work(hf, { handlers: [handler], concurrency: 1 })
+    await work(hf, { handlers: [handler], concurrency: 1, prefetch: 0 })
     expect(await Promise.all([high, low, delayed].map((job) => job.result()))).toEqual([value, 'low', 'delayed'])
     expect(started).toEqual([high.id, low.id, delayed.id])
     expect(await hf.get(low.id)).toMatchObject({ state: 'completed', attempts: 1, progress: 50 })
@@ -144,7 +144,7 @@ export function featureSuite(urlOf: () => string): void {
     await hf.enqueueMany(range(300).map((input) => ({ job: double, input })))
     await expect.poll(async () => (await hf.stats()).total, WAIT).toBe(0)
     expect(seen.sort((a, b) => a - b)).toEqual(range(300))
-    expect(await hf.workers()).toHaveLength(2)
+    await expect.poll(() => hf.workers(), WAIT).toHaveLength(2)
   })
 
   test('retries, dead-letters and replays a job', async () => {
@@ -215,7 +215,7 @@ export function featureSuite(urlOf: () => string): void {
     await hf.setKeyPolicy('default', 'slow', { rate: { limit: 1, per: '1h' } })
     await hf.pause('default', { key: 'paused', for: '1h' })
     const order: number[] = []
-    await hf.runUntilEmpty({ handlers: [handle(double, (n) => order.push(n))], concurrency: 1 })
+    await hf.runUntilEmpty({ handlers: [handle(double, (n) => order.push(n))], concurrency: 1, prefetch: 0 })
     expect(order.slice(0, 3).sort()).toEqual([0, 4, 5])
     const listed = (await hf.keys('default')).keys.map(
       ({ key, waiting, blockedBy }) => `${key} ${waiting} ${blockedBy}`,

@@ -1,7 +1,7 @@
-// A child process of `process.test.ts`. It claims and completes jobs until none are left, then prints their ids.
+// A child process of `process.test.ts`. It claims and completes up to about `maxJobs` jobs, then prints their ids.
 import { pathToFileURL } from 'node:url'
 
-const [, , dist, path, workerId] = process.argv
+const [, , dist, path, workerId, maxJobs = Infinity] = process.argv
 const load = (file) => import(pathToFileURL(`${dist}/src/${file}`).href)
 const { SqliteBackend } = await load('backends/sqlite/backend.js')
 const { systemClock } = await load('core/clock.js')
@@ -11,7 +11,7 @@ const platform = { clock: systemClock, random: systemRandom, warn: () => {}, ope
 const backend = await SqliteBackend.open({ ...platform, path, namespace: 'test' })
 const claimed = []
 let acks = []
-for (;;) {
+while (claimed.length < Number(maxJobs)) {
   const claim = {
     workerId,
     nonce: nonce(systemRandom),

@@ -50,6 +50,8 @@ const allDone = (hf: Holdfast): Promise<true> =>
 describe('when another connection holds the lock', () => {
   it("times out calls without blocking the event loop, and stores the job's result afterwards", async () => {
     const path = freshPath()
+    // Enqueues that must succeed use the default deadline.
+    const producer = await client(path)
     const hf = await client(path, { callDeadline: 500 })
     const release = gate()
     const ran: string[] = []
@@ -57,15 +59,15 @@ describe('when another connection holds the lock', () => {
       ran.push(jobId)
       await release.passed
     })
-    const { id } = await hf.enqueue(task, 1)
-    const worker = await hf.worker({ handlers: [handler], ...QUICK, prefetch: 0 })
+    const { id } = await producer.enqueue(task, 1)
+    const worker = await hf.worker({ handlers: [handler], ...QUICK, lease: 5_000, prefetch: 0 })
     const lost = eventsOf(worker, 'lost')
     await pollFor('the job runs', async () => (ran.length === 1 ? true : undefined))
     const rival = open(path)
     rival.exec('BEGIN EXCLUSIVE')
     let turns = 0
-    const again = (): Promise<{ readonly id: string }> => hf.enqueue(task, 2, { idempotencyKey: 'once' })
-    const refused = rejection(again()).finally(() => {
+    const again = (from: Holdfast) => from.enqueue(task, 2, { idempotencyKey: 'once' })
+    const refused = rejection(again(hf)).finally(() => {
       turns = Number.NEGATIVE_INFINITY
     })
     let seen = 0
@@ -81,7 +83,7 @@ describe('when another connection holds the lock', () => {
     rival.exec('ROLLBACK')
     await pollFor('its outcome is stored', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
     // The timed-out enqueue may have succeeded. The idempotency key prevents a duplicate.
-    const second = await again()
+    const second = await again(producer)
     await allDone(hf)
     expect(ran).toEqual([id, second.id])
     expect(lost).toEqual([])

@@ -38,13 +38,15 @@ const exit = (child: ChildProcess): Promise<void> => new Promise((resolve) => ch
 test('a process that is killed while writing leaves the file intact and loses no job', async () => {
   const path = freshPath()
   fill(path, 3_000)
-  const child = spawn(process.execPath, [script, dist, path, 'w1'], { stdio: 'ignore' })
+  // The limit keeps the child from emptying the queue if this process stalls before the kill.
+  const child = spawn(process.execPath, [script, dist, path, 'w1', '2900'], { stdio: 'ignore' })
+  const exited = exit(child)
   const watcher = openStore({ path })
   const done = (): number => watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts.completed ?? 0
   const deadline = performance.now() + 20_000
   while (done() < 50 && performance.now() < deadline) await new Promise((resolve) => setImmediate(resolve))
   child.kill('SIGKILL')
-  await exit(child)
+  await exited
   const counts = watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts
   expect(counts?.completed).toBeGreaterThanOrEqual(50)
   // The process was killed partway through. Its jobs stay `running` until their leases expire.

@@ -22,7 +22,8 @@ test('the type tests of machines compile with XState 5.19', () => {
     '@types': 'node_modules/@types',
   }
   mkdirSync(join(folder, 'node_modules'))
-  for (const [name, path] of Object.entries(packages)) symlinkSync(join(ROOT, path), join(folder, 'node_modules', name))
+  for (const [name, path] of Object.entries(packages))
+    symlinkSync(join(ROOT, path), join(folder, 'node_modules', name), 'junction')
   copyFileSync(join(ROOT, 'test/types/machines.test.ts'), join(folder, 'app.mts'))
   const flags = '--noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --types node --module nodenext'.split(' ')
   const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')

@@ -28,15 +28,19 @@ interface Deployment {
 
 const queue = 'deployed'
 const HOOKS = [defineJob<HookInput>('undo', { queue }), defineJob<HookInput>('abandon', { queue })] as const
-const before = defineJob<string>('saga', { queue, retry: retry.none() })
-const after = defineJob('saga', {
-  queue,
-  retry: retry.none(),
-  timeout: 500,
-  input: z.string().refine((fate) => fate !== 'is rejected by the schema'),
-  onDead: HOOKS[0],
-  onCancelled: HOOKS[1],
-})
+/** The hanging job has its own type, because any other job could also reach a short timeout on a busy machine. */
+const TIMEOUTS = { saga: 60_000, 'hanging-saga': 500 }
+const TYPES = Object.keys(TIMEOUTS) as readonly (keyof typeof TIMEOUTS)[]
+const before = (type: string) => defineJob<string>(type, { queue, retry: retry.none() })
+const after = (type: keyof typeof TIMEOUTS) =>
+  defineJob(type, {
+    queue,
+    retry: retry.none(),
+    timeout: TIMEOUTS[type],
+    input: z.string().refine((fate) => fate !== 'is rejected by the schema'),
+    onDead: HOOKS[0],
+    onCancelled: HOOKS[1],
+  })
 const DEADLINE_MS = 3_000
 /** Another process may use its copy of the worker list for this long. */
 const WORKER_LIST_MS = 1_100
@@ -60,10 +64,14 @@ async function operate(run: Run, { jobs, how }: Deployment, [old, next]: readonl
     const parent =
       fate === 'is cancelled with its parent' ? await hf.enqueue('gate', null, { queue, delay: '1h' }) : null
     const settings = { queue, ...(parent && { after: parent }), ...(fate === 'misses its deadline' && { deadline }) }
-    const { id } = await (isByName ? hf.enqueue('saga', fate, settings) : hf.enqueue(before, fate, settings))
+    const type = fate === 'hangs' ? 'hanging-saga' : 'saga'
+    const { id } = await (isByName ? hf.enqueue(type, fate, settings) : hf.enqueue(before(type), fate, settings))
     stored.push({ id, fate, cancelId: parent?.id ?? id })
   }
-  await old.hf.worker({ ...options, handlers: [handle(before, (fate, ctx) => saga(old, fate, ctx))] })
+  await old.hf.worker({
+    ...options,
+    handlers: TYPES.map((type) => handle(before(type), (fate, ctx) => saga(old, fate, ctx))),
+  })
   await until(run, () => hf.stats(queue).then(({ counts }) => counts.queued + counts.running === 0))
   await (how === 'kill' ? old.kill() : old.hf.close())
 
@@ -73,7 +81,7 @@ async function operate(run: Run, { jobs, how }: Deployment, [old, next]: readonl
   )
   const worker = await next.hf.worker({
     ...options,
-    handlers: [handle(after, (fate, ctx) => saga(next, fate, ctx)), ...hooks],
+    handlers: [...TYPES.map((type) => handle(after(type), (fate, ctx) => saga(next, fate, ctx))), ...hooks],
   })
   await until(run, async () => (await hf.workers()).some(({ id }) => id === worker.id))
   await run.sleep(WORKER_LIST_MS)

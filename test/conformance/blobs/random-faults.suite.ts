@@ -3,6 +3,7 @@ import type { ConnectOptions, Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { codeOf, eventually, gate } from '../../support/event.ts'
+import { requirePosix } from '../../support/platform.ts'
 import { seeds } from '../../support/seeds.ts'
 import type { Harness, SuiteContext } from '../harness.ts'
 import { BlobFolder, GRACE_MS, large, sweep } from './blob-folder.ts'
@@ -13,6 +14,7 @@ const CRASHES = 3
 
 /** Returns the id and the tag of each accepted job. */
 async function crashProcess(harness: Harness, settings: object): Promise<readonly string[]> {
+  requirePosix('signals')
   const child = harness.spawn('blob-writer.mjs', JSON.stringify({ ...settings, offsetMs: harness.now() - Date.now() }))
   await child.exited
   expect(child.wasKilled, child.errors).toBe(true)

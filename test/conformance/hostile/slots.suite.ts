@@ -19,6 +19,7 @@ import {
 } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { eventsOf, eventually, gate, nextEvent, within } from '../../support/event.ts'
+import { requirePosix } from '../../support/platform.ts'
 import { killPid, killWritten, writtenPid } from '../../support/servers/pid-file.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -43,6 +44,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
     /** Starts a job that blocks in a native call. Returns its id and a function that unblocks it. */
     async function sleeper(name: string, timeout: number): Promise<{ id: string; wake: () => void }> {
       const file = join(folder, name)
+      requirePosix('shell programs')
       const { id } = await hf.enqueue(isolated, { act: 'sleep', file, seconds: 120 }, { timeout })
       const pid = await writtenPid(file)
       return { id, wake: () => killPid(pid) }
@@ -85,6 +87,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
     it('rejects runUntilEmpty instead of hanging when all slots are lost', async () => {
       const options = { timeout: 100, maxAttempts: 1 }
       const files = [1, 2, 3, 4].map((n) => join(folder, `stuck${n}`))
+      requirePosix('shell programs')
       const inputs = files.map((file) => ({ act: 'sleep', file, seconds: 120 }))
       await hf.enqueueMany(inputs.map((input) => ({ job: isolated, input, options })))
       try {

@@ -8,6 +8,8 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import type { Child } from '../../support/child.ts'
 import { eventually, gate, nextEvent } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
+import { ignoringOutages } from '../../support/outages.ts'
+import { requirePosix } from '../../support/platform.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const FAST_MS = 2_000
@@ -62,7 +64,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       await eventually(async () => (await leftMs(hf, jobs[2])) > LONG_MS, 'the longest of the three')
       isCut = true
       const handlers = [short, task, long].map((type) => handle(type, () => 'of the second'))
-      await harness().worker(hf, { handlers, reap: 40 })
+      await harness().worker(ignoringOutages(hf), { handlers, reap: 40 })
       expect(await jobs[0].result({ timeout: '8s' })).toBe('of the second')
       expect(await outcomes(hf, jobs[0])).toEqual(['LEASE_EXPIRED', 'succeeded'])
       const [own, others] = [await leftMs(hf, jobs[1]), await leftMs(hf, jobs[2])]
@@ -153,7 +155,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       await child.line('ready')
       const job = await hf.enqueue(task, null)
       await child.line('started')
-      await harness().worker(hf, { handlers: [handle(task, () => 'of the second')], reap: 40 })
+      await harness().worker(ignoringOutages(hf), { handlers: [handle(task, () => 'of the second')], reap: 40 })
       return { hf, job, child, free: () => writeFileSync(file, '') }
     }
 
@@ -172,6 +174,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
     })
 
     it('renews first after a SIGSTOP past the type lease, and rejects writes under the lost lease', async () => {
+      requirePosix('signals')
       const { hf, job, child } = await scene('wait', SHORT_MS, LONG_MS)
       await isOwn(hf, job, SHORT_MS)
       child.send('freeze')

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { decideFailure } from '#dist/src/backends/rules.js'
 import { FAILURE_CLASSES, failureClass } from '#dist/src/core/job.js'
 import { fc } from '../../support/fast-check.ts'
+import { requirePosix } from '../../support/platform.ts'
 import { put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -231,6 +232,7 @@ export function failureSuite({ harness }: SuiteContext): void {
 
     // Guarantees: F5.
     it('fails with PANIC when a handler crashes its process, up to maxCrashes, and spares other jobs', async () => {
+      requirePosix('signals')
       const hf = await harness().connect()
       const contract = defineJob<unknown>('isolated', { maxCrashes: 2 })
       const job = await hf.enqueue(contract, { act: 'segfault' }, { retry: retry.immediate(50) })

@@ -28,7 +28,9 @@ const TYPES = Object.keys(NEEDS)
 const definitionOf = (type: string) =>
   defineJob(type, { queue: type === 'video' ? 'videos' : 'default', retry: retry.immediate(100), maxCrashes: 100 })
 
-type Size = Required<ResizeOptions> & { readonly resources: { cpu: number; gpu: string[] } }
+type Size = { readonly [Key in keyof ResizeOptions]-?: NonNullable<ResizeOptions[Key]> } & {
+  readonly resources: { cpu: number; gpu: string[] }
+}
 
 function randomSize(random: SeededRandom): Size {
   const gpu = ['0', '1', '2'].filter(() => random.chance(0.5))

@@ -238,7 +238,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
         ids[queue] = (await hf.enqueueMany(requests)).map(({ id }) => id)
       }
       const keyed = await hf.enqueue(task, '0', { idempotencyKey: 'first' })
-      await hf.runUntilEmpty({ handlers: [handler], queues, concurrency: 1 })
+      await hf.runUntilEmpty({ handlers: [handler], queues, concurrency: 1, prefetch: 0 })
       const waiting: string[] = []
       for (let n = 0; n < 3; n += 1) waiting.push((await hf.enqueue(task, n)).id)
       for (const id of waiting.slice(0, 2)) await hf.cancel(id)
@@ -273,7 +273,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const handler = handle(task, (n) => {
         if (Number(n) % 2 === 0) throw new Error('even')
       })
-      await hf.runUntilEmpty({ handlers: [handler], concurrency: 1 })
+      await hf.runUntilEmpty({ handlers: [handler], concurrency: 1, prefetch: 0 })
       const all = { completed: 5, cancelled: null, dlq: 0 }
       const pruned: number[] = []
       for (;;) {
@@ -295,11 +295,15 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
 
     it('removes all jobs over the retention count in one maintain(), even beyond one batch', async () => {
       const hf = await harness().connect({ retention: { completed: { count: 3 } } })
-      const ids = (await hf.enqueueMany(Array.from({ length: 600 }, (_, n) => ({ job: task, input: n })))).map(
-        ({ id }) => id,
-      )
+      const enqueue = async (length: number) =>
+        (await hf.enqueueMany(Array.from({ length }, (_, n) => ({ job: task, input: n })))).map(({ id }) => id)
+      const handlers = [handle(task, () => {})]
+      const ids = await enqueue(597)
       await hf.cancel(ids[1] ?? '')
-      await hf.runUntilEmpty({ handlers: [handle(task, () => {})], concurrency: 1 })
+      await hf.runUntilEmpty({ handlers })
+      // A stalled worker releases its prefetched jobs, which then finish late. The last jobs get their own run.
+      ids.push(...(await enqueue(3)))
+      await hf.runUntilEmpty({ handlers })
       await hf.maintain()
       expect((await hf.list()).jobs.map(({ id }) => ids.indexOf(id))).toEqual([599, 598, 597, 1])
     })

@@ -8,6 +8,8 @@ import { join } from 'node:path'
 import { defineJob, type EnqueueOptions, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Child } from '../../support/child.ts'
+import { ignoringOutages } from '../../support/outages.ts'
+import { requirePosix } from '../../support/platform.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown, string>('task')
@@ -53,7 +55,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       runs += 1
       return 'of the second'
     })
-    await harness().worker(hf, { handlers: [handler], reap: 40 })
+    await harness().worker(ignoringOutages(hf), { handlers: [handler], reap: 40 })
     return { hf, job, child, free, ownRuns: () => runs }
   }
 
@@ -108,6 +110,7 @@ export function leaseKeeperSuite(context: SuiteContext): void {
 
     // Guarantees: L12, L13.
     it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', async () => {
+      requirePosix('signals')
       const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
       child.send('freeze')
       expect(await job.result()).toBe('of the second')

@@ -145,7 +145,7 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
       })
       const worker = await harness().worker(hf, { handlers: [handler], lease: 900 })
       const blocked = nextEvent(worker, 'blocked')
-      const job = await hf.enqueue(task, null)
+      const job = await hf.enqueue(task, '')
       expect((await blocked).blockedMs).toBeGreaterThan(1_000)
       expect(await job.result()).toBe('done')
     })

@@ -33,6 +33,12 @@ const has = (text: string) => (request: Buffer) => request.includes(text)
 const openProxied = (limits = {}): Promise<PostgresDatabase> =>
   open(`${server.urlOf({ port: proxy.port })}?connections=1`, { limits })
 
+/** Sets the reply timeout of later statements, so that a short timeout applies only during a fault. */
+const setReplyTimeout = (db: PostgresDatabase, answerMs: number) => Object.assign(db.wiring.limits, { answerMs })
+
+const pidOf = async (db: PostgresDatabase): Promise<number> =>
+  ((await db.query(statement('SELECT pg_backend_pid() AS pid'), [])).rows[0] as { pid: number }).pid
+
 /** Returns the server pids of Holdfast's connections. */
 async function backends(): Promise<number[]> {
   const rows = await server.query<{ pid: number }>(
@@ -68,21 +74,25 @@ describe('network faults', () => {
   })
 
   it('times out and discards the connection if all packets are dropped', async () => {
-    const db = await openProxied({ answerMs: 100, connectMs: 100 })
+    const db = await openProxied({ connectMs: 100 })
     await db.query(ADD, [1])
-    const [pid] = await backends()
+    const pid = await pidOf(db)
+    setReplyTimeout(db, 100)
     proxy.set('blackhole')
     expect(await failureOf(db.query(ADD, [2]))).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
     expect(await failureOf(db.query(ADD, [3]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
     proxy.set('pass')
-    expect((await db.query(statement('SELECT pg_backend_pid() AS pid'), [])).rows).not.toEqual([{ pid }])
+    setReplyTimeout(db, 5_000)
+    await pollFor('a connection within the short connect timeout', () => db.connect().then(() => true))
+    expect(await pidOf(db)).not.toBe(pid)
     expect(await count()).toBe(1)
   })
 
   it('reports notDone if all packets are dropped before COMMIT', async () => {
-    const db = await openProxied({ answerMs: 100 })
+    const db = await openProxied()
     const failing = db.transaction(async (query) => {
       await query(ADD, [1])
+      setReplyTimeout(db, 100)
       proxy.set('blackhole')
       await query(ADD, [2])
     })
@@ -148,7 +158,7 @@ describe('server faults', () => {
 
   it('reports notDone while the server has too many connections, and recovers', async () => {
     const db = await open(server.url)
-    const [pid] = await backends()
+    const pid = await pidOf(db)
     const greedy = []
     for (;;) {
       const client = await server.connect().catch(() => null)

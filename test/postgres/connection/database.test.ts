@@ -114,7 +114,11 @@ describe('a statement', () => {
   })
 
   it('is cancelled by the server and reported as notDone if it runs too long', async () => {
-    const db = await open(url, { limits: { statementMs: 50, repeatMs: 150 } })
+    // Only retries advance the clock, so a slow first try cannot use up the time for retries.
+    let retries = (): number => 0
+    const clock = { now: Date.now, monotonic: () => retries() * 75 }
+    const db = await open(url, { clock, limits: { statementMs: 50, repeatMs: 150 } })
+    retries = () => db.facts.repeats
     const slow = statement('INSERT INTO t SELECT 1 FROM pg_sleep(60)')
     expect(await failureOf(db.query(slow, []))).toMatchObject({
       code: 'STORE_BUSY',

@@ -32,7 +32,7 @@ async function cut(): Promise<void> {
 
 test('a worker reconnects its pool, its listener and its lease thread, replaces that thread, and closes', async () => {
   const child = await worksWithFullPool({ url: `${url}&application_name=full`, ownUrl: url, cut })
-  const listeners = `SELECT pid ${OTHERS} AND application_name LIKE 'full%' AND query LIKE 'LISTEN%'`
+  const listeners = `SELECT pid ${OTHERS} AND application_name LIKE 'full%' AND query ~ '^LISTEN|pg_listening_channels'`
   await eventually(async () => (await server.query(listeners)).length === 1, 'the listener is back')
   child.send('crash')
   await child.line('replaced')

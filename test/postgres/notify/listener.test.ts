@@ -64,6 +64,9 @@ async function reliable({ heard, subscription }: Subscriber): Promise<void> {
 
 const LISTENING =
   "SELECT pid FROM pg_stat_activity WHERE query ~ '^(UN)?LISTEN|pg_listening_channels' AND pid <> pg_backend_pid()"
+/** The server lists a closed connection, such as that of the previous test, until its process has exited. */
+const untilNoListener = () =>
+  pollFor('the connection to close', async () => (await server.query(LISTENING)).length === 0 || undefined)
 const viaProxy = (parameters = {}): string => server.urlOf({ port: proxy.port, parameters })
 
 describe('a process', () => {
@@ -97,14 +100,13 @@ describe('a process', () => {
   })
 
   it('opens one LISTEN connection, and only after the first subscription', async () => {
+    await untilNoListener()
     const wake = await openAt(server.url)
     expect((await server.query(LISTENING)).length).toBe(0)
     for (const queue of ['a', 'b', 'c']) await reliable(listenTo(wake, queue))
     expect((await server.query(LISTENING)).length).toBe(1)
     await wake.close()
-    await pollFor('the connection to close', async () =>
-      (await server.query(LISTENING)).length === 0 ? true : undefined,
-    )
+    await untilNoListener()
   })
 
   it('merges notifications for many jobs', async () => {
@@ -129,6 +131,7 @@ describe('a process', () => {
   })
 
   it('shares one LISTEN connection per pool, which survives stores closing and reconnects', async () => {
+    await untilNoListener()
     const pool = new Pool({ connectionString: server.url, max: 1 })
     const names = ['a', 'b', 'b', 'c']
     const stores: Wake[] = []
@@ -151,13 +154,12 @@ describe('a process', () => {
     await eventually(() => ears[0]?.heard.includes(null) === true, 'the hint of a new connection')
     await allHear([1, 0, 1, 0])
     for (const wake of stores) await wake.close()
-    await pollFor('the connection to close', async () =>
-      (await server.query(LISTENING)).length === 0 ? true : undefined,
-    )
+    await untilNoListener()
     await pool.end()
   })
 
   it('does not listen with notify=off or listen=off', async () => {
+    await untilNoListener()
     for (const parameters of [{ notify: 'off' }, { listen: 'off' }]) {
       const subscriber = listenTo(await openAt(server.urlOf({ parameters })), 'a')
       expect(subscriber.subscription.isReliable).toBe(false)
@@ -202,13 +204,18 @@ describe('a listener', () => {
   it('replaces a connection that is open but unresponsive', async () => {
     const db = await open(server.url)
     const channel = channelOf('holdfast', 'alive')
+    const wiring = wiringOf(optionsOf({ limits: { answerMs: 200, connectMs: 200 } }))
     const listener = new Listener({
       server: 'h',
       channel,
-      wiring: wiringOf(optionsOf({ limits: { answerMs: 200, connectMs: 200 } })),
+      wiring,
       makeClient: () => new Client(viaProxy()),
-      sendProbe: (payload) => db.query({ name: 'say', text: 'SELECT pg_notify($1, $2)' }, [channel, payload]),
-      onHint: () => {},
+      // The probe follows this hint. It gets a long timeout, because a missed probe starts a backoff of many seconds.
+      onHint: () => void Object.assign(wiring.limits, { answerMs: 5_000 }),
+      sendProbe: (payload) => {
+        Object.assign(wiring.limits, { answerMs: 200 })
+        return db.query({ name: 'say', text: 'SELECT pg_notify($1, $2)' }, [channel, payload])
+      },
       onCancelled: () => {},
       aliveEveryMs: 20,
     })

@@ -6,6 +6,7 @@ import { auditBucket, listBuckets } from '#dist/src/backends/redis/archive/bucke
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { redisUser } from '../../servers/documented-grants.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
+import { checkedHealth } from '../../support/health.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 import { openBackend } from '../support.ts'
@@ -216,7 +217,7 @@ describe('a nearly full server', () => {
     expect((await hf.stats()).total).toBeGreaterThan(1_500)
     expect(await hf.get(oldest)).toBeNull()
     expect(withCode('HISTORY_SHORTENED')).toHaveLength(1)
-    expect((await hf.health()).warnings).toContainEqual(expect.objectContaining({ kind: 'history_shortened' }))
+    expect((await checkedHealth(hf)).warnings).toContainEqual(expect.objectContaining({ kind: 'history_shortened' }))
   })
 
   test('keeps protected jobs, the newest 1,000 and idempotency keys', async () => {
@@ -239,7 +240,7 @@ describe('a nearly full server', () => {
     await hf.maintain()
     await expect(backend.archive.turnOff()).rejects.toMatchObject({ code: 'STORE_FULL' })
     await limitTo(0)
-    expect((await hf.health()).warnings).toContainEqual(expect.objectContaining({ kind: 'archive_restoring' }))
+    expect((await checkedHealth(hf)).warnings).toContainEqual(expect.objectContaining({ kind: 'archive_restoring' }))
     for (const id of kept) expect(await hf.get(id)).not.toBeNull()
     expect((await hf.stats('default')).total).toBe(1_000 + kept.length)
     expect(await hf.get(keyed)).toBeNull()

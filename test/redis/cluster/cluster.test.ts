@@ -97,11 +97,12 @@ describe('a migrating slot', () => {
 
   test("is retried until the deadline while its keys are split, with outcome 'notDone'", async () => {
     const store = await open(cluster.url, { callTimeoutMs: 500 })
+    const patient = await open(cluster.url, { callTimeoutMs: 10_000 })
     const slot = slotOf('{try}1')
     const from = await cluster.ownerOf(slot)
     const to = await otherThan(from)
     const both = scriptOf("return redis.call('INCR', KEYS[1]) + redis.call('INCR', KEYS[2])")
-    await store.run(both, ['{try}1', '{try}2'], [])
+    await patient.run(both, ['{try}1', '{try}2'], [])
     await cluster.beginMove(slot, to)
     await from.command('MIGRATE', '127.0.0.1', to.port, '{try}1', 0, 1000)
     const startedMs = performance.now()
@@ -112,7 +113,7 @@ describe('a migrating slot', () => {
     })
     expect(performance.now() - startedMs).toBeGreaterThan(300)
     expect(performance.now() - startedMs).toBeLessThan(700)
-    const later = store.run(both, ['{try}1', '{try}2'], [])
+    const later = patient.run(both, ['{try}1', '{try}2'], [])
     await from.command('MIGRATE', '127.0.0.1', to.port, '{try}2', 0, 1000)
     expect(await later).toBe(4)
     await cluster.endMove(slot, to)

@@ -127,10 +127,11 @@ describe('an interrupted migration step', () => {
   test('blocks other clients until its lock expires, and is then rerun', async () => {
     await server.command('SET', KEY, 1)
     // Simulate a process that died halfway through a step while holding the lock.
-    await server.command('SET', LOCK, 'of the dead', 'PX', 600)
+    await server.command('SET', LOCK, 'of the dead', 'PX', 60_000)
     await server.command('RPUSH', 'ran', 'half')
     const opening = open(first(), [noting('one')])
     expect(await ran()).toEqual(['half'])
+    await server.command('PEXPIRE', LOCK, 600)
     await within(opening, 'the next migrator')
     expect(await ran()).toEqual(['half', 'one begins', 'one ends'])
     expect(await server.command('EXISTS', LOCK)).toBe(0)

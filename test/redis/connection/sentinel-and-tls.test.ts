@@ -114,13 +114,11 @@ describe('a server behind TLS', () => {
     try {
       const url = `rediss://localhost:${port}?ca=${encodeURIComponent(cert)}`
       expect(await (await open(url)).run(INCREMENT, ['n'], [])).toBe(1)
-      const untrusted = await failureOf(open(`rediss://localhost:${port}`, { openDeadlineMs: 300 }))
+      const untrusted = await failureOf(open(`rediss://localhost:${port}`))
       expect(untrusted).toMatchObject({ code: 'STORE_DENIED', outcome: 'refused' })
       expect(untrusted.message).toMatch(/certificate.*ca=FILE/)
       const otherName = url.replace('localhost', '127.0.0.1')
-      expect((await failureOf(open(otherName, { openDeadlineMs: 300 }))).message).toMatch(
-        /(altnames|IP).*servername=NAME/,
-      )
+      expect((await failureOf(open(otherName))).message).toMatch(/(altnames|IP).*servername=NAME/)
       const unencrypted = await failureOf(open(`redis://localhost:${port}`, { openDeadlineMs: 300 }))
       expect(unencrypted.message).toContain('rediss://')
       const tooMuch = open(`rediss://localhost:${server.port}`, { openDeadlineMs: 300, callTimeoutMs: 200 })

@@ -22,12 +22,10 @@ afterEach(async () => {
   await Promise.all(servers.splice(0).map((server) => server.stop()))
 })
 
-const quick = { callTimeoutMs: 1000, openDeadlineMs: 1000 }
-
 describe('an error reply', () => {
   test('is mapped by its prefix', async () => {
     const server = await start({ config: ['maxmemory 4mb'], args: ['--enable-debug-command', 'local'] })
-    const store = await open(server.url, quick)
+    const store = await open(server.url)
     const increment = (): Promise<unknown> => store.run(INCREMENT, ['n'], [])
 
     await server.command('SET', 'text', 'x')
@@ -51,7 +49,7 @@ describe('an error reply', () => {
 
   test("of MISCONF has outcome 'notDone'", async () => {
     const server = await start({ save: '3600 1' })
-    const store = await open(server.url, quick)
+    const store = await open(server.url)
     await server.command('SET', 'x', 'y')
     // A folder in place of its file makes the snapshot fail.
     await mkdir(join(server.folder, 'dump.rdb', 'full'), { recursive: true })
@@ -65,8 +63,8 @@ describe('an error reply', () => {
 
   test("of BUSY has outcome 'notDone'", async () => {
     const server = await start({ config: ['busy-reply-threshold 50'] })
-    const store = await open(server.url, quick)
-    const other = await open(server.url, quick)
+    const store = await open(server.url)
+    const other = await open(server.url)
     const loop = failureOf(other.run(scriptOf('while true do end', false), ['n'], []))
     await eventually(
       async () =>
@@ -81,7 +79,7 @@ describe('an error reply', () => {
 
   test('of NOSCRIPT makes the store send the script source once', async () => {
     const server = await start()
-    const store = await open(server.url, quick)
+    const store = await open(server.url)
     for (let run = 1; run <= 3; run += 1) {
       await server.command('SCRIPT', 'FLUSH')
       expect(await store.run(INCREMENT, ['n'], [])).toBe(run)
@@ -241,14 +239,16 @@ test('waits for a server that is loading its data', async () => {
       ),
     'the rewrite',
   )
-  await server.command('CONFIG', 'SET', 'key-load-delay', '50')
-  const store = await open(server.url, { callTimeoutMs: 500 })
+  // Loading would take seconds at this rate. It speeds up once the test has seen it.
+  await server.command('CONFIG', 'SET', 'key-load-delay', '300')
+  const store = await open(server.url)
   // The server reloads its data slowly and answers LOADING to all other clients.
   const loading = server.command('DEBUG', 'LOADAOF')
   expect(await eventually(() => loadingFailure(store.run(INCREMENT, ['n'], [])), 'LOADING')).toMatchObject({
     reply: 'LOADING',
     outcome: 'notDone',
   })
+  await server.command('CONFIG', 'SET', 'key-load-delay', '50')
   const opening = open(server.url, { openDeadlineMs: 10_000 })
   expect(await Promise.race([opening.then(() => 'opened'), loading.then(() => 'loaded')])).toBe('loaded')
   expect(await (await opening).run(ECHO, ['n'], ['x'])).toEqual(Buffer.from('x'))

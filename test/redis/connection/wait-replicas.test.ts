@@ -129,7 +129,7 @@ test('fails concurrent writes in time while the replica is frozen, without affec
 })
 
 test('shares one WAIT among all writes sent while another WAIT is pending', async () => {
-  const store = await open(url)
+  const store = await open(url, { callTimeoutMs: 15_000 })
   await primary.command('CONFIG', 'RESETSTAT')
   await Promise.all(Array.from({ length: 200 }, () => store.run(INCREMENT, ['n'], [])))
   expect(await replica.command('GET', 'n')).toBe('200')

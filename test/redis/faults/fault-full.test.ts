@@ -41,7 +41,7 @@ async function fill(
 describe('at maxmemory', () => {
   it('rejects enqueues with STORE_FULL but allows renewals, acks, cancels and claims, which free memory', async () => {
     const server = await stage.server({ policy: 'noeviction' })
-    const hf = await stage.client(server.url, { callDeadline: 400, keepCompleted: 0, keepCancelled: 0 })
+    const hf = await stage.client(server.url, { keepCompleted: 0, keepCancelled: 0 })
     const release = gate()
     let running = 0
     const handler = handle(task, async () => {
@@ -91,7 +91,7 @@ describe('at maxmemory', () => {
 describe('at maxmemory while jobs run', () => {
   it('stores progress updates and completes the jobs', async () => {
     const server = await stage.server({ policy: 'noeviction' })
-    const hf = await stage.client(server.url, { callDeadline: 1_000 })
+    const hf = await stage.client(server.url)
     const full = gate()
     const handler = handle(task, async (_input, ctx) => {
       await full.passed
@@ -100,7 +100,7 @@ describe('at maxmemory while jobs run', () => {
       return 'done'
     })
     const jobs = await Promise.all([1, 2, 3].map((input) => hf.enqueue(task, input, { maxAttempts: 1 })))
-    await hf.worker({ handlers: [handler], ...QUICK })
+    await hf.worker({ handlers: [handler], ...QUICK, lease: '30s' })
     await pollFor('all run', async () => ((await hf.stats()).counts.running === 3 ? true : undefined))
     await limitMemory(server, 0)
     expect(await rejection(hf.enqueue(task, PAYLOAD))).toMatchObject({ code: 'STORE_FULL' })
@@ -136,7 +136,7 @@ describe('with a full disk', () => {
     const handler = handle(task, (_, { jobId }) => {
       ran.push(jobId)
     })
-    const worker = await hf.worker({ handlers: [handler], ...QUICK })
+    const worker = await hf.worker({ handlers: [handler], ...QUICK, lease: '30s' })
     return { disk, server, hf, ran, worker }
   }
 

@@ -17,6 +17,9 @@ afterEach(() => stage.clear())
 const scripts = loadCatalog()
 const task = defineJob<object>('task', { maxCrashes: 100, retry: retry.fixed(100, 20) })
 
+/** Options for a worker that must not lose a lease. */
+const LONG_LEASE = { lease: 30_000 }
+
 interface Scene {
   readonly hf: Holdfast
   readonly proxy: FaultProxy
@@ -95,7 +98,7 @@ describe('a process is killed between a request and its reply', () => {
     await hit(proxy)
     await child.kill()
     expect((await hf.get(id))?.state).toBe(mode === 'dropReplies' ? 'running' : 'queued')
-    crew(url)
+    crew(url, LONG_LEASE)
     await settle()
     expect(ledger().runs.get(id)?.length).toBe(1)
     expect((await hf.attempts(id)).length).toBe(mode === 'dropReplies' ? 2 : 1)
@@ -106,11 +109,11 @@ describe('a process is killed between a request and its reply', () => {
     const { id } = await hf.enqueue(task, { holdMs: 200 })
     const hasStarted = (): boolean => ledger().runs.has(id)
     proxy.set({ mode, when: (request) => isCall('job_ack_and_claim')(request) && hasStarted() })
-    const child = crew(proxy.url)
+    const child = crew(proxy.url, mode === 'dropReplies' ? LONG_LEASE : {})
     await hit(proxy)
     await child.kill()
     expect((await hf.get(id))?.state).toBe(mode === 'dropReplies' ? 'completed' : 'running')
-    crew(url)
+    crew(url, LONG_LEASE)
     await settle()
     expect(ledger().runs.get(id)?.length).toBe(mode === 'dropReplies' ? 1 : 2)
   })
@@ -122,7 +125,7 @@ describe('a process is killed between a request and its reply', () => {
     const child = crew(proxy.url)
     await hit(proxy)
     await child.kill()
-    crew(url)
+    crew(url, LONG_LEASE)
     await settle()
     expect(ledger().runs.get(id)?.length).toBe(2)
   })
@@ -142,7 +145,7 @@ it('renews first after being frozen past the lease, reports the loss, and stores
   const frozen = crew(proxy.url)
   await pollFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
   frozen.signal('SIGSTOP')
-  crew(url)
+  crew(url, LONG_LEASE)
   await pollFor('the other one has done it', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
   sent.length = 0
   frozen.signal('SIGCONT')

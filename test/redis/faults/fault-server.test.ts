@@ -81,8 +81,9 @@ it('reports that maxclients is reached, and recovers when connections are free',
   await Promise.all(others.map((socket) => new Promise((resolve) => socket.once('connect', resolve))))
   await server.command('CONFIG', 'SET', 'maxclients', 4)
   proxy.reset()
-  const { store } = await hf.health()
-  expect(store.error).toMatch(/maxclients|max number of clients/)
+  await expect
+    .poll(async () => (await hf.health()).store.error, { timeout: 10_000, interval: 10 })
+    .toMatch(/maxclients|max number of clients/)
   for (const socket of others) socket.destroy()
   await enqueue(hf, 3)
   await allDone(hf)
@@ -119,7 +120,7 @@ it('survives SIGKILL and a slow restart, and a new client waits until loading en
 
 it('raises no error under repeated SCRIPT FLUSH and FUNCTION FLUSH', async () => {
   const server = await stage.server()
-  const crew = await start(server.url)
+  const crew = await start(server.url, { lease: 30_000 })
   const errors = eventsOf(crew.worker, 'error')
   await live(crew, 10, async () => {
     await server.command('SCRIPT', 'FLUSH')

@@ -12,6 +12,8 @@ import { ECHO, INCREMENT, open } from '../opening.ts'
 // Guarantees: D2.
 
 const CALL_MS = 300
+/** The call timeout of tests in which no call may time out. */
+const LONG_CALL_MS = 10_000
 
 let server: RedisServer
 let proxy: FaultProxy
@@ -41,7 +43,7 @@ const healed = (servers: RedisServers): Promise<unknown> =>
 
 describe('a call', () => {
   test("runs once and has outcome 'unknown' if its reply is cut", async () => {
-    const servers = await connect()
+    const servers = await connect(LONG_CALL_MS)
     await increment(servers)
     proxy.set({ mode: 'cutReply', times: 1 })
     expect(await failureOf(increment(servers))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
@@ -70,7 +72,7 @@ describe('a call', () => {
   })
 
   test('is not sent a third time if the EVAL after NOSCRIPT loses its reply', async () => {
-    const servers = await connect()
+    const servers = await connect(LONG_CALL_MS)
     proxy.set({ mode: 'cutReply', times: 1, when: (piece) => piece.includes('EVAL\r\n') })
     await server.command('SCRIPT', 'FLUSH')
     expect(await failureOf(increment(servers))).toMatchObject({ outcome: 'unknown' })
@@ -127,7 +129,7 @@ describe('a call', () => {
   })
 
   test('gets its own reply among many concurrent calls on a slow network', async () => {
-    const servers = await connect(2000)
+    const servers = await connect(LONG_CALL_MS)
     proxy.set({ mode: 'delay', ms: 20, jitterMs: 60 })
     const replies = await Promise.all(Array.from({ length: 200 }, (_, number) => servers.run(ECHO, ['n'], [number])))
     expect(replies.map(Number)).toEqual(Array.from({ length: 200 }, (_, number) => number))
@@ -143,7 +145,7 @@ describe('a call', () => {
   })
 
   test("has outcome 'notDone' or 'unknown' after the server half-closes the connection", async () => {
-    const servers = await connect()
+    const servers = await connect(LONG_CALL_MS)
     await increment(servers)
     proxy.set('halfClose')
     await increment(servers)

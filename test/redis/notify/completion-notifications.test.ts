@@ -104,8 +104,8 @@ describe('completion notifications', () => {
       return heard.every((count) => count > 1)
     }, 'both hear of an end')
     expect(other.heard).toBe(1)
-    const before = await calls('publish')
     const startedAt = performance.now()
+    const before = await calls('publish')
     for (let round = 0; round < 200; round += 1) await endOne(telling)
     const said = (await calls('publish')) - before
     expect(said).toBeGreaterThan(0)

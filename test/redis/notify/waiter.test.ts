@@ -20,7 +20,7 @@ afterAll(() => server.stop())
 beforeEach(async () => {
   await server.command('FLUSHALL')
   proxy = await FaultProxy.start({ upstream: server.port })
-  store = await open(proxy.url, { callTimeoutMs: 500 })
+  store = await open(proxy.url)
 })
 
 afterEach(async () => {
@@ -53,7 +53,7 @@ describe('a blocking wait', () => {
     for (const how of ['TIMEOUT', 'ERROR']) {
       const wait = store.pop(['l'], 5000)
       await waiting()
-      await server.command('CLIENT', 'UNBLOCK', await blockedId(), how)
+      await server.command('CLIENT', 'UNBLOCK', await eventually(blockedId, 'the server has the wait'), how)
       expect(await wait).toBeNull()
     }
   })
@@ -85,12 +85,12 @@ describe('a blocking wait', () => {
   })
 
   test('times out two seconds after its own timeout in a blackhole, and drops the connection', async () => {
-    const wait = store.pop(['l'], 100)
-    const failure = failureOf(wait)
-    await waiting()
+    // Open the connection first, so that the blackhole starts before the server can end the short wait.
+    await server.command('RPUSH', 'l', 'first')
+    await next()
     proxy.set('blackhole')
     const startedMs = performance.now()
-    expect(await failure).toMatchObject({ code: 'STORE_TIMEOUT' })
+    expect(await failureOf(store.pop(['l'], 100))).toMatchObject({ code: 'STORE_TIMEOUT' })
     expect(performance.now() - startedMs).toBeGreaterThan(1500)
     expect(performance.now() - startedMs).toBeLessThan(2500)
     proxy.set('pass')
@@ -120,6 +120,6 @@ describe('a blocking wait', () => {
   })
 })
 
-async function blockedId(): Promise<string> {
-  return /id=(\d+) [^\n]*cmd=blpop/.exec(String(await server.command('CLIENT', 'LIST')))?.[1] ?? ''
+async function blockedId(): Promise<string | undefined> {
+  return /id=(\d+) [^\n]*flags=b [^\n]*cmd=blpop/.exec(String(await server.command('CLIENT', 'LIST')))?.[1]
 }

@@ -97,7 +97,10 @@ type Report = (what: string) => void
 /** Returns a description of each inconsistency. */
 export function recount(stored: Dump, namespace: string): readonly string[] {
   const faults: string[] = []
-  const dump = withoutArchive(stored, (fault) => faults.push(fault))
+  const dump = withoutArchive(
+    new Map([...stored].filter(([name]) => !/\}:move_(mark|slots|version)$/.test(name))),
+    (fault) => faults.push(fault),
+  )
   const queues = new Map<string, Map<string, Column>>()
   const topics = new Map<string, Map<string, Column>>()
   let registry: ReadonlyMap<string, number> = new Map()

@@ -38,6 +38,8 @@ interface SceneOptions {
   readonly job?: EnqueueOptions
   readonly jobs?: number
   readonly hasThread?: boolean
+  /** The name that the memory store reports. */
+  readonly name?: Backend['name']
   /** Delays ack-and-claim replies by more than a heartbeat interval. They arrive only while the event loop runs. */
   readonly hasSlowReplies?: boolean
   readonly renewing?: Promise<void>
@@ -53,6 +55,7 @@ async function scene(options: SceneOptions = {}): Promise<Scene> {
   const known: { thread?: VirtualProcess; process?: VirtualProcess } = {}
   let claimed = 0
   const changes = (store: Backend): Partial<Backend> => ({
+    name: options.name ?? store.name,
     call: async (type, request) => {
       calls.push(type)
       if (type === 'lease.renew') await renewing
@@ -177,6 +180,21 @@ describe('after a gap', () => {
       2,
       ['completed after 1', 'queued after 0', 'running after 1'],
     ])
+  })
+
+  it('renews leases before the periodic check of free space', async () => {
+    const here = await scene({ name: 'sqlite', worker: { reap: 20 } })
+    here.calls.length = 0
+    // Each pause is followed by one run of the reaper, until it is the run that includes the check.
+    for (let pauses = 0; pauses < 100 && !here.calls.includes('store.health'); pauses += 1) {
+      here.calls.length = 0
+      here.process.pause()
+      await pass(here, 0.6 * LEASE_MS)
+      here.process.resume()
+      await pass(here, 5)
+    }
+    const calls = here.calls.filter((type) => type === 'lease.renew' || type === 'store.health')
+    expect([...new Set(calls)]).toEqual(['lease.renew', 'store.health'])
   })
 
   it('neither a reaper nor maintain() recovers a job of another worker in the same process', async () => {
