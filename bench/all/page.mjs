@@ -70,18 +70,32 @@ function conditions(reports) {
   return wrapped(`Measured on ${distinct(parts.flatMap((part) => reports.map(part)).filter(Boolean)).join(', ')}.`)
 }
 
-/** Names every row that Holdfast loses to another queue, however narrowly. */
+/** What a row measures, in the words of the README. The first pattern that matches its id applies. */
+const SUBJECTS = [
+  [/latency|p50|signal/, 'latency'],
+  [/everyday\/idle/, 'memory'],
+  [/steady/, 'CPU time at low rates'],
+  [/everyday/, 'CPU time in a backlog'],
+  [/compute\/small/, 'small compute jobs'],
+  [/compute/, 'large compute jobs'],
+  [/network|cluster/, 'throughput across a network'],
+  [/fleet/, 'store calls in a fleet'],
+  [/steps/, 'workflow steps'],
+  [/./, 'empty jobs'],
+]
+const listOf = (items) => new Intl.ListFormat('en-GB').format(distinct(items))
+
+/** Covers every row that Holdfast loses to another queue, however narrowly. */
 function losses(lines) {
   const lost = lines.filter(({ ratio, peer }) => ratio < 1 && peer !== NO_QUEUE)
   if (lost.length === 0) return ''
-  const headingOf = ({ store, peer }) => `On ${store}, ${peer}`
-  const items = distinct(lost.map(headingOf)).map((heading) => {
-    const rows = lost.filter((line) => headingOf(line) === heading)
-    const workloads = rows.map(({ label, ratio }) => `${label} (${figure(ratio)})`)
-    return wrapped(`- ${heading}: ${workloads.join('; ')}`, '  ')
-  })
-  return `Another library is faster or uses less in these benchmarks (ratio in parentheses):\n\n${items.join('\n')}`
+  const subjectOf = ({ id }) => SUBJECTS.find(([pattern]) => pattern.test(id))[1]
+  const peers = listOf(lost.map(({ peer }) => peer))
+  return wrapped(`Some rivals (${peers}) beat Holdfast on ${listOf(lost.map(subjectOf))}.`)
 }
+
+const HEADLINE = /^redis\/compute\/(small|large)$|\/everyday\/(backlog|bullmq)$|\/fleet\/(network|limited)$/
+const WORKLOADS = { compute: 'Compute', everyday: 'Everyday', fleet: 'Fleet' }
 
 function serverCapacity(rows) {
   const backlogs = rows.filter(({ id, report }) => id.endsWith('/everyday/backlog') && report.server !== undefined)
@@ -110,16 +124,11 @@ export function filesOf(stored, root) {
   const compute = lines.filter(({ scenario }) => scenario === 'compute')
   const fleet = lines.filter(({ scenario }) => scenario === 'fleet')
   const others = lines.filter((line) => ![...everyday, ...compute, ...fleet].includes(line))
-  const headlines = everyday.filter(({ id }) => id.endsWith('/backlog'))
+  const headlines = lines
+    .filter(({ id }) => HEADLINE.test(id))
+    .map((line) => ({ ...line, store: `${WORKLOADS[line.scenario]}: ${line.store}` }))
   const blocks = {
-    'README.md': [
-      table(
-        'Compute jobs',
-        compute.filter(({ id }) => /^redis.*(small|large)$/.test(id)),
-      ),
-      table('Everyday jobs', headlines),
-      losses(lines),
-    ],
+    'README.md': [table('Workload', headlines), losses(lines)],
     'docs/performance.md': [
       table('Compute jobs', compute),
       table('Everyday jobs', everyday),
