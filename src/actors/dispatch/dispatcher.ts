@@ -376,7 +376,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     // learn whether a backlog is waiting behind a rate limit.
     const mayHideBacklog =
       this.jobs.batcher !== null && result.limited !== undefined && result.jobs.length >= Math.max(1, call.claim.limit)
-    const wasPartial = this.jobs.admission.onClaimResult(result)
+    const wasPartial = this.jobs.admission.onClaimResult(call.claim, result)
     const mayHaveMore =
       result.more || mayHideBacklog || filledQueue !== null || wasPartial || result.readyQueues !== undefined
     this.wasLastClaimEmpty = result.jobs.length === 0 && !mayHaveMore && result.unavailable === undefined

@@ -1,12 +1,15 @@
 /** Tests that workers load models for the jobs in the store, and claim those jobs only afterwards. */
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
+import type { Claim } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
+import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 import { HeldJobs, times } from './held-jobs.ts'
 import { ModelFolder } from './model-folder.ts'
 
 const [faces, search, mail] = [defineJob('faces'), defineJob('search'), defineJob('mail')]
+const filler = defineJob('filler', { queue: 'other' })
 
 export function modelsSuite({ harness }: SuiteContext): void {
   it('runs the jobs of the loaded model first, and all jobs in runUntilEmpty', async () => {
@@ -34,17 +37,40 @@ export function modelsSuite({ harness }: SuiteContext): void {
     expect(await job.result()).toBe('warm')
   })
 
-  it('keeps a copy beyond its idle timeout while its job waits for the limit of the queue', async () => {
-    const hf = await harness().connect()
+  it.each([
+    ['reports the limit', { queues: ['default', 'other'] }],
+    ['is filled by another queue', { queues: ['other', 'default'], limit: 1 }],
+    ['omits the queue', { queues: ['other'], scan: undefined, limit: 2 }],
+  ])('keeps an idle copy while its job waits for a queue limit, if the first claim %s', async (_name, changes) => {
+    let isFirstClaimDue = false
+    const namesFaces = ({ types }: Claim) => types?.includes('faces') ?? true
+    const hf = await harness().connect({
+      wrap: (backend) =>
+        over(backend, {
+          call: async (type, request) => {
+            const claim = isFirstClaimDue && 'claims' in request && request.claims.find(namesFaces)
+            if (claim) {
+              isFirstClaimDue = false
+              await hf.enqueue(filler, {})
+              Object.assign(claim, changes)
+            }
+            return backend.call(type, request)
+          },
+        }),
+    })
     await hf.setPolicy('default', { maxInFlight: 1 })
     const [folder, held, other] = [new ModelFolder(), new HeldJobs(), defineJob('other', { queue: 'other' })]
     const models = [folder.handler(faces, { idleTimeout: 1 }), folder.handler(other, { idleTimeout: 600 })]
-    await harness().worker(hf, { handlers: [...models, handle(mail, held.run)] })
+    await harness().worker(hf, { handlers: [...models, handle(mail, held.run), handle(filler, () => {})] })
     await eventually(() => folder.log.includes('teardown faces'), 'the model is freed')
+    folder.create('slow')
     const [job] = await hf.enqueueMany([faces, mail].map((each) => ({ job: each, input: {} })))
     await held.until('mail')
     const count = (line: string): number => folder.log.filter((each) => each === line).length
     await eventually(() => count('setup faces') > 1, 'the model loads')
+    isFirstClaimDue = true
+    folder.create('loaded')
+    await eventually(() => !isFirstClaimDue, 'a claim names the model')
     await (await hf.enqueue(other, {})).result()
     await eventually(() => count('teardown other') === count('setup other'), 'a longer idle timeout has passed')
     expect(count('teardown faces')).toBe(1)

@@ -7,7 +7,7 @@
  * because it still uses them.
  */
 import { prefetchModeOf } from '../../../backends/prefetch-rules.ts'
-import type { ClaimResult } from '../../../backends/protocol/index.ts'
+import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
 import { queueMicrotask } from '../../../core/clock.ts'
 import { fromUnits } from '../../../definitions/resources.ts'
 import type { AttemptEnvironment } from '../../attempt/attempt.ts'
@@ -111,8 +111,8 @@ export class Admission {
   }
 
   /** Returns true if another claim is due, whatever the reply says. */
-  onClaimResult(result: ClaimResult): boolean {
-    return this.#planner.onReply(result)
+  onClaimResult(claim: Claim, result: ClaimResult): boolean {
+    return this.#planner.onReply(claim, result)
   }
 
   onClaimRefused(): void {

@@ -9,7 +9,7 @@
  *
  * While the worker prefetches, a handler with short jobs has an *allowance*: jobs beyond its free resources.
  */
-import type { ClaimResult } from '../../../backends/protocol/index.ts'
+import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
 import type { HandlerTable } from '../../../definitions/handler-table.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type Capacity, type ResourceKey } from './capacity.ts'
 import type { Lookahead } from './lookahead.ts'
@@ -137,7 +137,7 @@ export class ClaimPlanner {
   }
 
   /** Returns true if the store may have jobs that the claim did not ask for, but that the worker could start. */
-  onReply(result: ClaimResult): boolean {
+  onReply(claim: Claim, result: ClaimResult): boolean {
     const sent = this.#sent
     this.#sent = null
     if (sent === null) return false
@@ -147,7 +147,7 @@ export class ClaimPlanner {
     if (sent.firstQueues.length > 0) this.reservation.onOffered(result, claimed)
     this.reservation.onClaimed(sent.excluded, claimed, result)
     this.lookahead.onJobsChanged(claimed)
-    const hasFreedModel = this.loader.onReply(sent.handlers, claimed, result) && sent.excluded.length > 0
+    const hasFreedModel = this.loader.onReply(sent.handlers, claimed, claim, result) && sent.excluded.length > 0
     const prefetchesFor = (handlers: readonly AnyHandler[]): boolean =>
       sent.isPrefetching && handlers.every((handler) => !this.#isLimited(handler) || sent.allowances.has(handler))
     if (isFollowUp) {

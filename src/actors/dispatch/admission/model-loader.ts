@@ -6,7 +6,7 @@
  * 3. When `model-turns.ts` allows it, the model *books* the resources of one copy, which new attempts then cannot use.
  * 4. Once the running attempts leave room for it, the copy loads, and the next claim names the model.
  */
-import { type ClaimResult, DEFERRED_TYPES_MAX } from '../../../backends/protocol/index.ts'
+import { type Claim, type ClaimResult, DEFERRED_TYPES_MAX } from '../../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../../core/clock.ts'
 import type { Failure } from '../../../core/job.ts'
 import { groupBy } from '../../../core/values/chunks.ts'
@@ -111,7 +111,7 @@ export class ModelLoader {
   }
 
   /** Returns true if a model has turned out to be idle, so that a handler which the claim omitted may fit now. */
-  onReply(named: readonly AnyHandler[], claimed: ReadonlySet<AnyHandler>, result: ClaimResult): boolean {
+  onReply(named: readonly AnyHandler[], claimed: ReadonlySet<AnyHandler>, claim: Claim, result: ClaimResult): boolean {
     const { jobs, more } = result
     let hasFreed = false
     for (const state of this.#states) {
@@ -125,7 +125,7 @@ export class ModelLoader {
         if (!more) this.#forget(state)
       } else if (isNamed && !more) {
         // If the copy exited before the limit allowed a start, that start would always go to another type.
-        state.model.awaitsClaim &&= this.#now < state.throttledUntil || this.#hasClaimedJobs(state)
+        state.model.awaitsClaim &&= state.mayHaveJobAfter(claim, result, this.#now) || this.#hasClaimedJobs(state)
         hasFreed ||= this.#isKept(state)
         if (state.isUnused) state.backOff(++state.vainLoads, this.#now)
         Object.assign(state, { expectsJobs: false, isUnused: false })

@@ -4,7 +4,7 @@
  * An idle rival makes room at once. A busy rival keeps its place for one *turn*, so that loading takes a bounded share
  * of the time. After that turn, the model that has waited longest takes its place.
  */
-import type { ClaimResult } from '../../../backends/protocol/index.ts'
+import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
 import { toUnits } from '../../../definitions/resources.ts'
 import type { Model } from '../../pool/model.ts'
 import { type Amounts, type AnyHandler, add, amountOf } from './capacity.ts'
@@ -78,6 +78,17 @@ export class ModelState {
       // If the limit let another job pass, no job of the model is first in line.
       this.throttledUntil = jobs.some((job) => job.queue === queue) ? 0 : now + (inMs ?? 0) + THROTTLE_GRACE_MS
     }
+  }
+
+  /** True if the model's job may still wait in the store, although the claim named the model and reported no more jobs. */
+  mayHaveJobAfter({ queues, scan = [], limit }: Claim, result: ClaimResult, now: number): boolean {
+    const { jobs, unavailable = [], readyQueues = [] } = result
+    const isChecked = (queue: string): boolean => {
+      if (!queues.includes(queue)) return scan.includes(queue) && !readyQueues.includes(queue)
+      // A claim that other queues have filled does not report the limit of this one.
+      return !unavailable.includes(queue) && (jobs.length < limit || jobs.some((job) => job.queue === queue))
+    }
+    return now < this.throttledUntil || !this.queues.every(isChecked)
   }
 
   backOff(count: number, now: number): void {
