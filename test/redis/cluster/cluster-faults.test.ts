@@ -9,6 +9,7 @@ import { eventually } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
+import { startStopwatch } from '../../support/stopwatch.ts'
 import { INCREMENT, open } from '../opening.ts'
 import { startThreeNodes, type ThreeNodes } from './three-nodes.ts'
 
@@ -58,9 +59,9 @@ test.each(['blackhole', 'stall'] as const)('delays only the calls to a node that
   await increment()
   proxy.set(fault)
   const failure = failureOf(increment())
-  const startedMs = performance.now()
+  const waitedMs = startStopwatch()
   await Promise.all(OTHERS.map(increment))
-  expect(performance.now() - startedMs).toBeLessThan(CALL_MS / 2)
+  expect(waitedMs()).toBeLessThan(CALL_MS / 2)
   expect(await failure).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
   // From now on no call is sent to that node, so the outcome is 'notDone'.
   for (let call = 0; call < 3; call += 1) {
@@ -87,9 +88,9 @@ test('rejects a blocking wait on a hanging node when the store closes', async ()
   await eventually(() => store.isWaiting, 'the wait')
   proxy.set('blackhole')
   const call = failureOf(increment())
-  const startedMs = performance.now()
+  const waitedMs = startStopwatch()
   await store.close()
-  expect(performance.now() - startedMs).toBeLessThan(200)
+  expect(waitedMs()).toBeLessThan(200)
   expect(await wait).toMatchObject({ code: 'CLOSED' })
   expect(await call).toMatchObject({ outcome: 'unknown' })
 })

@@ -7,6 +7,7 @@ import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import { eventually, within } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
+import { startStopwatch } from '../../support/stopwatch.ts'
 import { ECHO, INCREMENT, open, scriptOf } from '../opening.ts'
 import { startThreeNodes, type ThreeNodes } from './three-nodes.ts'
 
@@ -106,13 +107,14 @@ describe('a migrating slot', () => {
     await cluster.beginMove(slot, to)
     await from.command('MIGRATE', '127.0.0.1', to.port, '{try}1', 0, 1000)
     const startedMs = performance.now()
+    const waitedMs = startStopwatch()
     expect(await failureOf(store.run(both, ['{try}1', '{try}2'], []))).toMatchObject({
       code: 'STORE_UNAVAILABLE',
       outcome: 'notDone',
       reply: 'TRYAGAIN',
     })
     expect(performance.now() - startedMs).toBeGreaterThan(300)
-    expect(performance.now() - startedMs).toBeLessThan(700)
+    expect(waitedMs()).toBeLessThan(700)
     const later = patient.run(both, ['{try}1', '{try}2'], [])
     await from.command('MIGRATE', '127.0.0.1', to.port, '{try}2', 0, 1000)
     expect(await later).toBe(4)

@@ -12,6 +12,7 @@ import { eventually } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
+import { startStopwatch } from '../../support/stopwatch.ts'
 import { INCREMENT, open } from '../opening.ts'
 
 let server: RedisServer
@@ -56,9 +57,9 @@ test.each(['blackhole', 'stall'] as const)('closes promptly during a %s and reje
   await eventually(() => store.isWaiting, 'the wait')
   proxy.set(fault)
   const call = failureOf(store.run(INCREMENT, ['n'], []))
-  const startedMs = performance.now()
+  const waitedMs = startStopwatch()
   await store.close()
-  expect(performance.now() - startedMs).toBeLessThan(500)
+  expect(waitedMs()).toBeLessThan(500)
   expect(await wait).toMatchObject({ code: 'CLOSED' })
   expect(await call).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown' })
   expect(await failureOf(store.run(INCREMENT, ['n'], []))).toMatchObject({ code: 'CLOSED', outcome: 'notDone' })
@@ -71,9 +72,9 @@ test('closes immediately while connecting', async () => {
   proxy.set('blackhole')
   proxy.reset()
   await eventually(() => proxy.connections > 0, 'the next try')
-  const startedMs = performance.now()
+  const waitedMs = startStopwatch()
   await store.close()
-  expect(performance.now() - startedMs).toBeLessThan(200)
+  expect(waitedMs()).toBeLessThan(200)
 })
 
 test('closes immediately during the reconnect backoff', async () => {
@@ -86,9 +87,9 @@ test('closes immediately during the reconnect backoff', async () => {
   await eventually(() => proxy.counters.refused >= 5, 'five failures')
   const failedMs = performance.now()
   await eventually(() => performance.now() - failedMs > 100, 'the pause')
-  const startedMs = performance.now()
+  const waitedMs = startStopwatch()
   await store.close()
-  expect(performance.now() - startedMs).toBeLessThan(400)
+  expect(waitedMs()).toBeLessThan(400)
 })
 
 test("neither uses nor closes the caller's client", async () => {

@@ -7,6 +7,7 @@ import { eventually, within } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
+import { startStopwatch } from '../../support/stopwatch.ts'
 import { ECHO, INCREMENT, open } from '../opening.ts'
 
 // Guarantees: D2.
@@ -55,9 +56,9 @@ describe('a call', () => {
     const servers = await connect()
     await increment(servers)
     proxy.set({ mode: 'dropRequests', times: 1 })
-    const startedMs = performance.now()
+    const waitedMs = startStopwatch()
     expect(await failureOf(increment(servers))).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
-    expect(performance.now() - startedMs).toBeLessThan(CALL_MS * 2)
+    expect(waitedMs()).toBeLessThan(CALL_MS * 2)
     await healed(servers)
     expect(await count()).toBe(1)
   })
@@ -103,9 +104,9 @@ describe('a call', () => {
     proxy.set('refuse')
     proxy.reset()
     await eventually(async () => (await failureOf(increment(servers))).outcome === 'notDone', 'the loss')
-    const startedMs = performance.now()
+    const waitedMs = startStopwatch()
     expect(await failureOf(increment(servers))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
-    expect(performance.now() - startedMs).toBeLessThan(50)
+    expect(waitedMs()).toBeLessThan(50)
     proxy.set('pass')
     await healed(servers)
     expect(await count()).toBe(0)

@@ -5,6 +5,7 @@ import { eventually, within } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
+import { startStopwatch } from '../../support/stopwatch.ts'
 import { open } from '../opening.ts'
 
 let server: RedisServer
@@ -90,9 +91,10 @@ describe('a blocking wait', () => {
     await next()
     proxy.set('blackhole')
     const startedMs = performance.now()
+    const waitedMs = startStopwatch()
     expect(await failureOf(store.pop(['l'], 100))).toMatchObject({ code: 'STORE_TIMEOUT' })
     expect(performance.now() - startedMs).toBeGreaterThan(1500)
-    expect(performance.now() - startedMs).toBeLessThan(2500)
+    expect(waitedMs()).toBeLessThan(2500)
     proxy.set('pass')
     await server.command('RPUSH', 'l', 'x')
     expect(await next()).toEqual({ list: 'l', value: 'x' })
@@ -112,10 +114,10 @@ describe('a blocking wait', () => {
   test('rejects immediately when the store is closed', async () => {
     const wait = failureOf(store.pop(['l'], 30_000))
     await waiting()
-    const startedMs = performance.now()
+    const waitedMs = startStopwatch()
     await store.close()
     expect(await wait).toMatchObject({ code: 'CLOSED' })
-    expect(performance.now() - startedMs).toBeLessThan(200)
+    expect(waitedMs()).toBeLessThan(200)
     expect(await failureOf(store.pop(['l'], 100))).toMatchObject({ code: 'CLOSED' })
   })
 })
