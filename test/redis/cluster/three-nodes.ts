@@ -1,6 +1,7 @@
 /** Starts a test Cluster of three primaries and migrates slots between them. */
 import { eventually } from '../../support/event.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
+import { StartupError } from '../../support/startup-error.ts'
 
 const SLOTS = 16_384
 
@@ -30,12 +31,20 @@ export async function startThreeNodes(replicas = 0, nodeTimeoutMs = 2000): Promi
   )
   // Give each node a distinct config epoch to avoid collisions.
   await Promise.all(servers.map((node, index) => node.command('CLUSTER', 'SET-CONFIG-EPOCH', index + 1)))
-  for (const other of servers.slice(1)) await other.command('CLUSTER', 'MEET', '127.0.0.1', servers[0]?.port ?? 0)
+  // Every pair meets directly, because gossip picks nodes at random and has no deadline.
+  for (const [index, server] of servers.entries())
+    for (const { port } of servers.slice(0, index)) await server.command('CLUSTER', 'MEET', '127.0.0.1', port)
   const knowsAll = async (node: RedisServer): Promise<boolean> => {
     const info = String(await node.command('CLUSTER', 'INFO'))
+    if (String(await node.command('CLUSTER', 'NODES')).includes('handshake')) return false
     return info.includes('cluster_state:ok') && info.includes(`cluster_known_nodes:${servers.length}`)
   }
-  await eventually(async () => (await Promise.all(servers.map(knowsAll))).every(Boolean), 'a whole Cluster')
+  try {
+    await eventually(async () => (await Promise.all(servers.map(knowsAll))).every(Boolean), 'a whole Cluster')
+  } catch (error) {
+    await Promise.all(servers.map((server) => server.stop()))
+    throw new StartupError('Redis Cluster', error)
+  }
   const id = async (node: RedisServer): Promise<string> => String(await node.command('CLUSTER', 'MYID'))
   const ownerOf = async (slot: number): Promise<RedisServer> => {
     const ranges = (await nodes[0]?.command('CLUSTER', 'SLOTS')) as [number, number, [string, number]][]
