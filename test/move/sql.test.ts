@@ -299,7 +299,7 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
     expect(await sql("SELECT to_regclass('holdfast.archive_d9') AS name")).toEqual([{ name: null }])
   })
 
-  test('a role that does not own the tables is told which role to use', async () => {
+  test('names the role to use if the current role does not own the tables', async () => {
     await sql(`CREATE ROLE runner LOGIN; ${grantsFor('holdfast', 'runner')}`)
     const { close } = await open('denied', store.url.replace('//holdfast', '//runner'))
     await expect(close()).rejects.toMatchObject({
