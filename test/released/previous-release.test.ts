@@ -16,7 +16,7 @@ import { silent } from '../support/silent.ts'
 import { archiveOfNewNamespace } from './archive-new-namespace.ts'
 import { archiveRoundTrip } from './archive-round-trip.ts'
 import { blobApp, connectBoth, importBuild, large } from './blob-app.mjs'
-import { buildRelease } from './build.ts'
+import { BUILD_MS, buildRelease } from './build.ts'
 import { closedRedis } from './closed-redis.ts'
 import { BLOCKING_PARTS, PARTS } from './deploy-app.mjs'
 import { mixedChat } from './mixed-chat.ts'
@@ -26,7 +26,6 @@ const PREVIOUS = { version: '0.8.0', commit: 'ebc863e0' }
 
 const CURRENT_DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
 const SCRIPT = new URL('./deploy-process.mjs', import.meta.url).href
-const BUILD_MS = 300_000
 const DEPLOYS_MS = 400_000
 const NAMESPACE = 'deploy'
 
@@ -174,7 +173,7 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
 
   beforeAll(async () => {
     folder = await ServerFolder.make('release')
-    previousDist = await buildRelease(PREVIOUS.commit, folder.path)
+    previousDist = await buildRelease(PREVIOUS.commit)
   }, BUILD_MS)
   afterAll(() => folder.remove())
 

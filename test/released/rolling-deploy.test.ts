@@ -17,7 +17,7 @@ import { gate } from '../support/event.ts'
 import { pollFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
-import { buildRelease } from './build.ts'
+import { BUILD_MS, buildRelease } from './build.ts'
 import { openDatabase } from './crash-app.mjs'
 import { workflowHandlers } from './workflow-app.mjs'
 
@@ -26,7 +26,6 @@ const RELEASES = [
   { version: '0.2.0', commit: 'a62bca5', rejection: /does not exist|no such|no column|database/ },
   { version: '0.6.1', commit: '81c5d734', rejection: /does not exist|no such|no column|later release/ },
 ]
-const BUILD_MS = 300_000
 const DEPLOY_MS = 120_000
 const NAMESPACE = 'deploy'
 const WORKER = { lease: 2_000, reap: 200, poll: 100, concurrency: 2, workMs: 20 }
@@ -79,7 +78,7 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
 
   beforeAll(async () => {
     folder = await ServerFolder.make('release')
-    oldDist = await buildRelease(commit, folder.path)
+    oldDist = await buildRelease(commit)
   }, BUILD_MS)
   afterAll(() => folder.remove())
 

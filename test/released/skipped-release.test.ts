@@ -9,7 +9,7 @@ import { pollFor } from '../support/poll.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
 import { describeBatchLeases } from './batch-lease.suite.ts'
-import { buildRelease } from './build.ts'
+import { BUILD_MS, buildRelease } from './build.ts'
 
 describe('release 0.7.0 and the current build', () => {
   let folder: ServerFolder
@@ -17,8 +17,8 @@ describe('release 0.7.0 and the current build', () => {
 
   beforeAll(async () => {
     folder = await ServerFolder.make('release')
-    previousDist = await buildRelease('20ce977d', folder.path)
-  }, 300_000)
+    previousDist = await buildRelease('20ce977d')
+  }, BUILD_MS)
   afterAll(() => folder.remove())
 
   describeBatchLeases(() => previousDist)
