@@ -1,0 +1,137 @@
+// Runs the tests of the previous release, unedited, against the current dist/, and checks that no public name has
+// vanished. It does not build. The last line contains `N passed, N failed`.
+//
+//   --release VERSION  takes the tests of another release
+//   --all-stores       adds the other stores, the slow tests and all seeds
+//   --static           runs only the type check and the comparison of names
+//   --list             prints which run includes each test file, and runs nothing
+//
+// Other arguments are passed to Vitest. The type check and the comparison of names are then skipped.
+import { spawnSync } from 'node:child_process'
+import { chmodSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { runnerImport } from 'vite'
+import { extractRelease, installCurrentBuild, restoreMovedModules } from '../test/compatibility/checkout.mjs'
+import { configureCompiler, configureVitest } from '../test/compatibility/configure.mjs'
+import { EXCEPTIONS } from '../test/compatibility/exceptions.mjs'
+import { MOVED_MODULES } from '../test/compatibility/moved-modules.mjs'
+import { selectTests } from '../test/compatibility/selection.mjs'
+import { surfaceOf, vanishedNames } from '../test/compatibility/surface.mjs'
+import { judge } from '../test/compatibility/verdict.mjs'
+import { commitOf, PREVIOUS } from '../test/released/releases.mjs'
+import { createMemoryFolder } from './memory-folder.mjs'
+import { rerunStartupFailures, runVitest } from './test-vitest.mjs'
+
+const root = dirname(import.meta.dirname)
+const TYPE_CHECK = { file: 'tsconfig.test.json', project: 'types' }
+const SLOWEST_FILES = `--reporter=${join(root, 'test/compatibility/slowest-files.mjs')}`
+
+const startedAt = performance.now()
+const filters = process.argv.slice(2)
+/** Removes an option and its values from the arguments, and returns them. */
+const take = (option, length = 1) => (filters.includes(option) ? filters.splice(filters.indexOf(option), length) : [])
+const [, version] = filters.includes('--release') ? take('--release', 2) : [null, PREVIOUS.version]
+const hasAllStores = take('--all-stores').length > 0
+const isStatic = take('--static').length > 0
+const isListing = take('--list').length > 0
+const isWholeRun = filters.length === 0
+const commit = commitOf(version)
+
+function createFolder() {
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'holdfast-compatibility-')))
+  chmodSync(folder, 0o755) // Some servers run under another account.
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  return folder
+}
+
+/** Finds the servers once, because test files run in parallel and cannot install packages themselves. */
+function findServices() {
+  const args = [join(folder, 'scripts/find-services.mjs'), hasAllStores ? 'all' : 'core']
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, stdio: ['inherit', 'pipe', 'inherit'] })
+  if (status !== 0) throw new Error('Could not find the servers and tools that the tests need.')
+  process.env.HOLDFAST_TEST_SERVICES = String(stdout)
+  // A container engine may not see this machine's /dev/shm.
+  const isLocal = Object.values(JSON.parse(stdout)).every(({ kind }) => kind === 'local')
+  if (isLocal && tmpdir() === '/tmp') process.env.TMPDIR = createMemoryFolder() ?? '/tmp'
+}
+
+/** Returns the type check as a test file. Each error is a failed test, so that an exception can name it. */
+function checkTypes() {
+  console.log('> type tests and examples')
+  const unselected = readdirSync(join(folder, 'test'), { recursive: true, encoding: 'utf8' })
+    .map((path) => `test/${path}`)
+    .filter((file) => file.endsWith('.test.ts') && !selected.some((entry) => entry.file === file))
+  configureCompiler(join(folder, TYPE_CHECK.file), unselected)
+  const args = [join(root, 'node_modules/typescript/bin/tsc'), '-p', TYPE_CHECK.file, '--pretty', 'false']
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
+  process.stdout.write(stdout + stderr)
+  const name = `${TYPE_CHECK.file} [${TYPE_CHECK.project}]`
+  const tests = [...stdout.matchAll(/^(\S+): error (.*)/gm)].map(([, place, cause]) => ({
+    name: `${name}: ${place}`,
+    state: 'failed',
+    cause,
+  }))
+  if (tests.length === 0) tests.push({ name: `${name}: compiles`, state: status === 0 ? 'passed' : 'failed' })
+  return { ...TYPE_CHECK, name, tests, errors: [] }
+}
+
+async function compareNames() {
+  console.log('> public names')
+  const { module } = await runnerImport(join(root, 'test/released/build.ts'), { logLevel: 'error' })
+  const released = await surfaceOf(dirname(await module.buildRelease(commit)))
+  const vanished = vanishedNames(released, await surfaceOf(folder))
+  console.log(`  ${released.length - vanished.length} of ${released.length} names remain`)
+  return vanished.map((name) => `vanished: ${name}`)
+}
+
+function runTests() {
+  findServices()
+  console.log(`> tests, with temporary files in ${tmpdir()}`)
+  configureVitest(folder, planned, hasAllStores)
+  const options = { cwd: folder, stdio: 'inherit' }
+  const { files, errors } = rerunStartupFailures(runVitest([...filters, SLOWEST_FILES], options), options)
+  const hasRun = ({ file, project }) => files.some((result) => result.file === file && result.project === project)
+  if (isWholeRun) errors.push(...planned.filter((entry) => !hasRun(entry)).map(({ file }) => `did not run: ${file}`))
+  if (!files.some(({ tests }) => tests.some(({ state }) => state !== 'skipped'))) errors.push('no test ran')
+  return { files, errors }
+}
+
+const folder = createFolder()
+extractRelease(commit, folder)
+const selected = selectTests(folder)
+const planned = selected.filter(({ isDefault }) => isDefault || hasAllStores)
+if (isListing) {
+  for (const { file, project, isDefault } of selected)
+    console.log(`${isDefault ? 'default   ' : 'all-stores'} ${file} [${project}]`)
+  process.exit(0)
+}
+
+if (!existsSync(join(root, 'dist'))) throw new Error('dist/ does not exist. Run "npm run build" first.')
+console.log(`> release ${version} (${commit}) against the current build`)
+installCurrentBuild(folder)
+restoreMovedModules(folder, MOVED_MODULES)
+// The checkout has its own copy of the build, and these variables would change what the release's tests do.
+for (const name of ['HOLDFAST_DIST', 'HOLDFAST_TEST_SET']) delete process.env[name]
+
+const vanished = isWholeRun ? await compareNames().catch((error) => [`could not compare the names: ${error}`]) : []
+const typeChecks = isWholeRun ? [checkTypes()] : []
+const { files, errors } = isStatic ? { files: [], errors: [] } : runTests()
+const { passed, excepted, failures } = judge({
+  files: [...typeChecks, ...files],
+  selected: [TYPE_CHECK, ...selected],
+  exceptions: EXCEPTIONS[version] ?? [],
+  hasTitleFilter: filters.some((filter) => /^(-t|--testNamePattern)(=|$)/.test(filter)),
+})
+failures.push(...errors, ...vanished)
+
+for (const { name, wasRerun } of files)
+  if (wasRerun) console.log(`? rerun, because a server or browser failed to start: ${name}`)
+for (const line of excepted) console.log(`- fails as listed in exceptions.mjs: ${line}`)
+for (const failure of failures) console.log(`! ${failure}`)
+if (failures.some((failure) => /Cannot find module.*dist\//.test(failure)))
+  console.log('If an internal module has moved, add it to test/compatibility/moved-modules.mjs.')
+const seconds = Math.round((performance.now() - startedAt) / 1000)
+console.log(`${Math.floor(seconds / 60)} min ${seconds % 60} s`)
+console.log(`${passed + (isWholeRun && vanished.length === 0 ? 1 : 0)} passed, ${failures.length} failed`)
+process.exitCode = failures.length > 0 ? 1 : 0
