@@ -59,7 +59,7 @@ test.each([3_000, 30_000])('an everyday input of %i bytes is within a twentieth 
   expect(JSON.stringify(orderOf(bytes)).length / bytes).toBeCloseTo(1, 1)
 })
 
-test('compute jobs run in processes, paired with bare piscina', { timeout: 120_000 }, () => {
+test('compute jobs run in processes, paired with bare piscina', () => {
   const args = '--scenario compute --store sqlite --isolation process --peer piscina --concurrency 2 --jobs 8 --runs 1'
   const { status, stdout, stderr } = runBench(...args.split(' '))
   expect(status, stderr).toBe(0)
@@ -87,7 +87,7 @@ test('--url rejects a Redis server with keys in any database, and restores the s
   await expect(Server.open({ url: redis.url })).rejects.toThrow('db3 has keys')
 })
 
-test('a failed row is reported, keeps its previous result, and can be rerun', { timeout: 120_000 }, () => {
+test('a failed row is reported, keeps its previous result, and can be rerun', () => {
   const out = mkdtempSync(join(tmpdir(), 'holdfast-bench-'))
   onTestFinished(() => rmSync(out, { recursive: true }))
   const bench = (...args: string[]) => {

@@ -31,7 +31,7 @@ beforeAll(() => {
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
   const module = `import { Module } from '@nestjs/common'\nexport class AppModule {}\nModule({})(AppModule)\n`
   writeFileSync(join(folder, 'app.module.js'), module)
-}, 60_000)
+})
 
 it('the docs have one example for each adapter', () => expect(examples).toHaveLength(6))
 
@@ -44,7 +44,7 @@ it.each(examples)('the %s example serves the dashboard', async (name, code) => {
   const run = startNode([file], { cwd: folder })
   try {
     const url = `http://127.0.0.1:${port}/${name === 'node:http' ? '' : 'jobs'}`
-    const response = await eventually(() => fetch(url).catch(() => null), `an answer of ${file}`, 25_000)
+    const response = await eventually(() => fetch(url).catch(() => null), `an answer of ${file}`)
     expect(response.status).toBe(200)
     expect(await response.text()).toContain(`<base href="${name === 'node:http' ? '/' : '/jobs/'}">`)
   } finally {

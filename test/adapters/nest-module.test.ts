@@ -193,7 +193,7 @@ describe('handlers', () => {
         for (const job of jobs) job.complete(jobs.length)
       }
     }
-    decorate(Batches, 'run', BatchHandler(double, { size: 3, maxWait: '20s' }))
+    decorate(Batches, 'run', BatchHandler(double, { size: 3, maxWait: '1h' }))
     const { hf } = await start({ imports: [forRoot()], providers: [Batches] })
     expect(await Promise.all([run(hf, 1), run(hf, 2), run(hf, 3)])).toEqual([3, 3, 3])
   })
@@ -428,7 +428,7 @@ describe('lifecycle', () => {
     const [worker] = app.get(HoldfastWorkers).running
     const closed = app.close()
     await eventually(
-      async () => (await codeOf(async () => worker?.addSlot()).catch(() => null)) === 'CLOSED',
+      async (see) => see(await codeOf(async () => worker?.addSlot()).catch(() => null)) === 'CLOSED',
       'the drain',
     )
     finish.open()

@@ -43,7 +43,7 @@ test('no route reads a body without withBody', () => {
   ])
 })
 
-test('every route and adapter refuses the bodies that would exhaust its heap', { timeout: 180_000 }, async () => {
+test('every route and adapter refuses the bodies that would exhaust its heap', async () => {
   const program = fileURLToPath(new URL('./body-routes.mjs', import.meta.url))
   const { stdout, stderr } = await startNode(['--max-old-space-size=64', program]).ended
   expect(stdout, stderr).toContain('{"routes"')

@@ -45,13 +45,13 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     const { fetch, cut } = networkTo(app.route)
     const page = app.open({ fetch, ...options })
     void page.sendMessage({ text: 'Hi' })
-    await eventually(() => page.lastMessage?.parts.at(-1)?.type === 'tool-slow', 'the calls')
+    await eventually((see) => see(page.lastMessage?.parts.at(-1)?.type) === 'tool-slow', 'the calls')
     const interrupt = async () => {
       if (reconnects === 'after')
         cut(eventually(async () => (await app.history.read()).messages.length > 1, 'the answer'))
       else {
         cut()
-        await eventually(() => app.route.mock.settledResults[1]?.type === 'fulfilled', 'the reconnection')
+        await eventually((see) => see(app.route.mock.settledResults[1]?.type) === 'fulfilled', 'the reconnection')
       }
       slow.open()
     }

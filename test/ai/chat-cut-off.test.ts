@@ -19,7 +19,7 @@ const chat = defineChat<UIMessage>('support', { retry: retry.immediate(1) })
 describe.each(SDKS)('AI SDK $version', (sdk) => {
   const { settingsOf, serve } = chatApp(sdk, { chat })
 
-  test.each(PROVIDERS)('sends %s a valid history after a cut at any event', { timeout: 90_000 }, async (provider) => {
+  test.each(PROVIDERS)('sends %s a valid history after a cut at any event', async (provider) => {
     const replies: Reply[] = []
     const server = await startProviderServer(() => replies.pop() ?? [{ text: 'OK' }])
     const { open } = await serve(async ({ messages }, ctx) => {

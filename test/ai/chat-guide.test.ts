@@ -9,6 +9,7 @@ import { connectChat } from 'holdfast/chat'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
 import { temporaryFolder } from '../support/cli.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { silent } from '../support/silent.ts'
 import { approvalOf, expectTranscript, openPage, support, transcriptOf } from './chat-pages.ts'
 import { finish, openStore, type Script, SDKS, toolCall } from './sdks.ts'
@@ -60,7 +61,7 @@ test.each(SDKS)("the guide's route and page authorize, resume, approve, stop and
   const second = load()
   await expectTranscript(second, transcript, 'streaming')
   await second.stop()
-  await expect.poll(async () => transcriptOf(Object(await hf.entity(support, second.id).state()))).toBe(transcript)
+  await expectEventually(async () => transcriptOf(Object(await hf.entity(support, second.id).state()))).toBe(transcript)
   chats.isOwner.mockResolvedValue(false)
   await expectTranscript(load(), '', 'error')
 })
@@ -94,4 +95,4 @@ test('ten times as many questions store at most twelve times as many bytes', asy
   const [empty, short, long] = [await bytesAfter(0), await bytesAfter(10), await bytesAfter(100)]
   expect((await hf.entity(support, 'one').state())?.messages).toHaveLength(200)
   expect(long - empty).toBeLessThanOrEqual(12 * (short - empty))
-}, 180_000)
+})

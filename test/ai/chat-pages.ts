@@ -3,7 +3,8 @@ import type { ChatInit, UIMessage } from 'ai'
 import { retry } from 'holdfast'
 import { defineChat } from 'holdfast/ai'
 import { connectChat } from 'holdfast/chat'
-import { expect, onTestFinished } from 'vitest'
+import { onTestFinished } from 'vitest'
+import { expectEventually } from '../support/expect-eventually.ts'
 import type { SDKS } from './sdks.ts'
 
 export type Route = (request: Request) => Promise<Response>
@@ -26,9 +27,7 @@ export const transcriptOf = ({ messages }: Pick<Page, 'messages'>): string =>
     .join(' / ')
 
 export const expectTranscript = (page: Page, text: string, status = 'ready') =>
-  expect
-    .poll(() => `${page.status}: ${transcriptOf(page)}`, { timeout: 10_000, interval: 5 })
-    .toBe(`${status}: ${text}`)
+  expectEventually(() => `${page.status}: ${transcriptOf(page)}`).toBe(`${status}: ${text}`)
 
 export const approvalOf = ({ messages }: Page): string =>
   messages

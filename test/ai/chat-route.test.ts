@@ -3,6 +3,7 @@ import { chatRoute, durableModel, durableTools, durableWriter } from 'holdfast/a
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { eventually, gate } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { chatApp } from './chat-app.ts'
 import { approvalOf, expectTranscript, support, transcriptOf } from './chat-pages.ts'
 import { PROVIDERS, type ProviderRequest, type Reply, startProviderServer } from './provider-server.ts'
@@ -162,7 +163,7 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     }
     const { page } = await start(usingTools(toolCall('count')), { count: { inputSchema, execute } })
     void page.sendMessage({ text: 'Hi' })
-    await expect.poll(() => page.lastMessage?.parts[2]).toMatchObject({ output: 'half', preliminary: true })
+    await expectEventually(() => page.lastMessage?.parts[2]).toMatchObject({ output: 'half', preliminary: true })
     shown.open()
     await expectTranscript(page, PAID)
   })

@@ -5,6 +5,7 @@ import { answerApproval, chatResponse, durableModel, durableTools } from 'holdfa
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { eventually, gate } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { finish, type Script, SDKS, startAgent, toolCall, usingTools } from './sdks.ts'
 
 interface Page {
@@ -21,7 +22,7 @@ const textOf = (page: Page) =>
     .map(({ type, text, state }) => text ?? state ?? type.replace('step-start', '|'))
     .join(' ')
 const expectPage = (page: Page, status: string, text: string) =>
-  expect.poll(() => [page.status, textOf(page)], { timeout: 10_000, interval: 5 }).toEqual([status, text])
+  expectEventually(() => [page.status, textOf(page)]).toEqual([status, text])
 const approvalIds = (page: Page): string[] =>
   partsOf(page).flatMap(({ state, approval }) => (state === 'approval-requested' ? approval.id : []))
 
@@ -121,7 +122,7 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
       const pay = { inputSchema, needsApproval: true, execute: vi.fn(() => 'paid') }
       const { hf, job, chat, sent, reload, model, lastPrompt } = await start(usingTools(toolCall('pay')), { pay })
       await sent
-      await eventually(async () => (await hf.get(job.id))?.state === 'scheduled', 'the suspension')
+      await eventually(async (see) => see((await hf.get(job.id))?.state) === 'scheduled', 'the suspension')
       await expectPage(await reload(), 'ready', '| One moment. approval-requested')
       expect(pay.execute).not.toHaveBeenCalled()
       await chat.addToolApprovalResponse({ id: approvalIds(chat).join(), approved, reason: 'My\nreason' })
@@ -193,7 +194,7 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     await sent
     expect(approvalIds(chat)).toHaveLength(state === 'finished' ? 0 : 1)
     for (const id of approvalIds(chat)) {
-      await eventually(async () => (await hf.get(job.id))?.state === 'scheduled', 'the suspension')
+      await eventually(async (see) => see((await hf.get(job.id))?.state) === 'scheduled', 'the suspension')
       if (state === 'pending') pay.needsApproval = false
       await answerApproval(hf, job.id, { id, approved: false })
     }
@@ -243,7 +244,7 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     ])
     await sent
     await chat.addToolApprovalResponse({ id: 'a', approved: true })
-    await expect.poll(() => chat.error?.message).toContain('Use chatRoute')
+    await expectEventually(() => chat.error?.message).toContain('Use chatRoute')
   })
 
   test('denies a call whose approval times out', async () => {

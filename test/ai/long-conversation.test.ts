@@ -64,4 +64,4 @@ test('the store traffic of a turn grows only by one read and one write of the st
     Math.min(...turns.slice(from, from + 100).map((each) => each[field]))
   expect(least('calls', TURNS - 100)).toBeLessThanOrEqual(least('calls', 1) + 1)
   expect(least('bytes', TURNS - 100)).toBeLessThan(least('bytes', 1) + 500)
-}, 120_000)
+})

@@ -4,6 +4,7 @@ import { durableModel, durableTools } from 'holdfast/ai'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { eventually } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { silent } from '../support/silent.ts'
 import { PROVIDERS, REFUSALS, type Reply, startProviderServer } from './provider-server.ts'
 import { agentJob, openStore, SDKS, startAgent } from './sdks.ts'
@@ -68,19 +69,17 @@ describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider,
       expect(await hf.limitUsage(requests)).toMatchObject({ windows: [{ used: 1 }] })
       const input = (await hf.get(job.id))?.input
       const refused = await hf.enqueue(agentJob, input)
-      await expect.poll(() => hf.get(refused.id), { timeout: 5_000 }).toMatchObject({ state: 'scheduled', attempts: 0 })
+      await expectEventually(() => hf.get(refused.id)).toMatchObject({ state: 'scheduled', attempts: 0 })
       const held = await hf.enqueue(agentJob, input)
-      await expect
-        .poll(async () => (await hf.explain(held.id))?.summary, { timeout: 5_000 })
-        .toContain("'tokens' (paused")
+      await expectEventually(async () => (await hf.explain(held.id))?.summary).toContain("'tokens' (paused")
       expect(server.requests).toHaveLength(2)
     })
 
     test("explains a pause with the provider's message", async () => {
       const { hf, job } = await start([{ ...refusals.rateLimit, headers: { 'retry-after': '600' } }])
-      await expect
-        .poll(async () => JSON.stringify(await hf.explain(job.id)), { interval: 5, timeout: 5_000 })
-        .toContain(refusals.rateLimit.error.message)
+      await expectEventually(async () => JSON.stringify(await hf.explain(job.id))).toContain(
+        refusals.rateLimit.error.message,
+      )
     })
 
     // Guarantees: I2.
@@ -158,7 +157,7 @@ describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider,
 
   // The SDK takes a second for this many tokens, and only OpenAI repeats its metadata in each of them.
   if (provider === 'openai')
-    test('stores about as many bytes as long reasoning has', { timeout: 120_000 }, async () => {
+    test('stores about as many bytes as long reasoning has', async () => {
       const reasoning = 'Think it. '.repeat(3_000)
       const { settings } = await serve([{ reasoning }, ...blocks])
       const { hf, job } = await startAgent((ctx) => ai.streamText(settings(ctx)).text)

@@ -152,7 +152,7 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     const deadLetters = async () => (await hf.list({ state: 'dlq' })).jobs
     await page.sendMessage({ text: 'A' })
     await decide(app)
-    await eventually(async () => (await deadLetters()).length === 2, 'the dead letters')
+    await eventually(async (see) => see((await deadLetters()).length) === 2, 'the dead letters')
     await expectTranscript(page, 'Hi / output-available / A', 'error')
     await hf.replay(String((await deadLetters()).find(({ entity }) => entity?.task)?.id))
     await page.sendMessage({ text: 'B' })
@@ -199,7 +199,7 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     if (action === 'delete') await hf.entity(support, 'one').delete()
     if (action === 'remove') await history.write({ remove: [String(page.lastMessage?.id)] })
     if (action === 'cancel') await hf.cancel(jobId)
-    await eventually(async () => (await hf.get(jobId))?.state === 'cancelled', 'the cancellation')
+    await eventually(async (see) => see((await hf.get(jobId))?.state) === 'cancelled', 'the cancellation')
     await expectTranscript(page, transcript)
     expect(execute).not.toHaveBeenCalled()
   })

@@ -41,7 +41,7 @@ describe.each(['streamText', 'generateText'] as const)('%s in a job', (method) =
     })
     const page = sdk.openChat((request) => chatResponse(hf, job.id, request))
     await page.sendMessage({ text: 'Hi' })
-    await eventually(async () => (await hf.get(job.id))?.state === 'scheduled', 'the suspension')
+    await eventually(async (see) => see((await hf.get(job.id))?.state) === 'scheduled', 'the suspension')
     expect(tools.pay.execute).not.toHaveBeenCalled()
     await page.addToolApprovalResponse({ id: approvalOf(page), approved })
     await expectTranscript(page, `Hi / output-available output-error output-${approved ? 'available' : 'denied'} OK`)

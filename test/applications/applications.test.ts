@@ -115,7 +115,11 @@ describe.concurrent('generated applications behave as expected', () => {
       for await (const batch of batches(firstSeed + offset))
         await Promise.all(
           batch.map(async ({ seed, application }) => {
-            const run = await new Run(application, realEnvironment(store.url, `app-${seed}`)).play()
+            const run = await new Run(application, realEnvironment(store.url, `app-${seed}`))
+              .play()
+              .catch((cause: unknown) => {
+                throw new Error(`the application with HOLDFAST_SEED=${seed} could not run`, { cause })
+              })
             if (run.violations.length > 0) reports.push(report(seed, run))
           }),
         )

@@ -6,7 +6,9 @@ import { openClient } from '#dist/src/client/client.js'
 import { type ConnectOptions, connect, type Duration, type Holdfast } from '#dist/src/index.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { type VirtualProcess, World } from '../simulation/virtual-time.ts'
+import { within } from '../support/event.ts'
 import { over } from '../support/faulty-backend.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 
 /** One process of the application, with its own client. */
 export interface Process {
@@ -20,7 +22,7 @@ export interface Process {
 export interface Environment {
   /** The worker's lease. It is short in virtual time, so that the jobs of a killed process recover in few events. */
   readonly lease: Duration
-  /** The time after which an unfinished application counts as stalled. */
+  /** The time by which every job must finish. Only virtual time has a limit, because a real machine may be slow. */
   readonly limitMs: number
   /** A thread cannot follow virtual time. */
   readonly supportsThreads: boolean
@@ -28,6 +30,8 @@ export interface Environment {
   startProcess(options: ConnectOptions): Promise<Process>
   /** Lets time pass until `work` settles. */
   drive<T>(work: Promise<T>): Promise<T>
+  /** Settles as `work` does. In real time, it rejects with a `WaitError` when `progress` stops changing. */
+  watch(work: Promise<void>, progress: () => number): Promise<void>
 }
 
 /** The maximum latency of a request to the store, and of its reply. */
@@ -92,6 +96,7 @@ export function virtualEnvironment(seed: number): Environment {
       if (!isSettled) throw new Error('a call did not return within an hour of virtual time')
       return work
     },
+    watch: (work) => work,
   }
 }
 
@@ -99,7 +104,7 @@ export function virtualEnvironment(seed: number): Environment {
 export function realEnvironment(url: string, namespace: string): Environment {
   return {
     lease: '30s',
-    limitMs: 90_000,
+    limitMs: Number.POSITIVE_INFINITY,
     supportsThreads: true,
     now: () => Date.now(),
     startProcess: async (options) => {
@@ -107,5 +112,6 @@ export function realEnvironment(url: string, namespace: string): Environment {
       return { hf, sleep: (ms, signal) => sleep(ms, undefined, { signal }), kill: () => hf.close({ deadline: 0 }) }
     },
     drive: (work) => work,
+    watch: (work, progress) => within(work, 'the application', { progress, idleMs: RECOVERY_MS }),
   }
 }

@@ -15,6 +15,7 @@ import {
   type JobState,
   retry,
 } from '#dist/src/index.js'
+import { WaitError } from '../support/wait.ts'
 import type { Application, Job } from './application.ts'
 import type { Environment, Process } from './environment.ts'
 import { executeBlock, type Mutable } from './feature.ts'
@@ -222,12 +223,13 @@ export class Run {
   async #play(): Promise<void> {
     try {
       await this.#start()
-      await this.#waitUntilIdle()
+      await this.environment.watch(this.#waitUntilIdle(), () => this.history.length)
       this.durationMs = this.environment.now() - this.#startedAt
       if (this.violations.length > 0 || this.isInconclusive) return
       for (const feature of this.application.features) await feature.check?.(this)
       await this.#checkJobs()
     } catch (error) {
+      if (error instanceof WaitError) throw new WaitError(`${error.message}\n${await this.#describeStall()}`)
       this.expect('API calls succeed', false, String(error))
     } finally {
       this.isOver = true
@@ -262,13 +264,14 @@ export class Run {
   /** Counts are not a snapshot on every store, so the application must look idle twice with no event in between. */
   async #waitUntilIdle(): Promise<void> {
     let idleAt: number | null = null
-    while (this.violations.length === 0) {
+    while (this.violations.length === 0 && !this.isOver) {
       await this.sleep(2 * POLL_MS)
       const position = this.history.length
       const isIdle = this.#pendingTasks === 0 && (await this.#unfinishedStates()).length === 0
       if (isIdle && idleAt === this.history.length) return
       idleAt = isIdle ? position : null
-      if (this.environment.now() - this.#startedAt > this.environment.limitMs) await this.#reportStall()
+      if (this.environment.now() - this.#startedAt > this.environment.limitMs)
+        this.expect('every job finishes', false, await this.#describeStall())
     }
   }
 
@@ -277,12 +280,12 @@ export class Run {
     return JOB_STATES.filter((state) => !isFinished(state) && counts[state] > 0)
   }
 
-  async #reportStall(): Promise<void> {
+  async #describeStall(): Promise<string> {
     const lines = ['the application did not finish']
     for (const state of await this.#unfinishedStates())
       for (const { id, type } of (await this.hf.list({ state })).jobs)
         lines.push(`${this.label(id, type)} is ${state}: ${(await this.hf.explain(id))?.summary}`)
-    this.expect('every job finishes', false, lines.join('\n  '))
+    return lines.join('\n  ')
   }
 
   async #checkJobs(): Promise<void> {

@@ -4,8 +4,7 @@ import { expect, test } from 'vitest'
 import { BlobFolder, large } from '../conformance/blobs/blob-folder.ts'
 import { echo, task } from '../conformance/codec/workload.ts'
 import { memoryHarness } from '../support/entities.ts'
-import { eventually } from '../support/event.ts'
-import { pollFor } from '../support/poll.ts'
+import { eventually, retryUntil } from '../support/event.ts'
 
 const echoing = handle(echo, (input) => input)
 
@@ -32,7 +31,7 @@ test.each<[string, (ctx: JobContext, work: () => string) => unknown]>([
   await small.result()
   await eventually(() => runs === 2, 'both jobs')
   folder.fail(null)
-  await eventually(async () => (await hf.stats()).counts.running === 0, 'the uploads')
+  await eventually(async (see) => see((await hf.stats()).counts.running) === 0, 'the uploads')
   await harness.advance(10_000)
   await Promise.all(jobs.map((job) => job.result()))
   expect(runs).toBe(2)
@@ -95,12 +94,13 @@ test('stops claiming and is unhealthy once the budget is used up, and recovers',
   let runs = 0
   folder.blobs.put = async () => void (await folder.before('put'))
   await harness.worker(hf, { concurrency: 64, handlers: [handle(task, () => large(String(++runs))), echoing] })
-  await pollFor('the problem', async () =>
-    (await hf.health()).problems.find((text) => text.includes('connection refused')),
+  await retryUntil(
+    async () => (await hf.health()).problems.find((text) => text.includes('connection refused')),
+    'the problem',
   )
   expect(runs).toBeLessThanOrEqual(1_024 + 64)
   folder.fail(null)
   await small.result()
-  await eventually(async () => (await hf.stats()).counts.running === 0, 'the uploads')
+  await eventually(async (see) => see((await hf.stats()).counts.running) === 0, 'the uploads')
   expect([runs, (await hf.health()).ok]).toEqual([1_100, true])
 })

@@ -27,7 +27,7 @@ beforeAll(async () => {
     cpSync(outdir, join(home, name), { recursive: true })
   }
   installBeside(home, ['better-sqlite3', 'piscina'])
-}, 120_000)
+})
 
 afterAll(() => Promise.all([redis?.stop(), postgres?.stop()]))
 
@@ -36,14 +36,10 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
   const app = join(home, format, `app${ending}`)
   const all = { JOBS: 'inline,thread,process', HANDLER: `./handler${ending}` }
 
-  it.each(STORES)(
-    'runs a job inline, in a thread and in a process, minified, on %s',
-    async (store) => {
-      const said = await runBundle(app, { ...all, STORE: urlOf(store) })
-      expect(said).toEqual({ outputs: [42, '42 in a thread', '42 in a process'], version })
-    },
-    60_000,
-  )
+  it.each(STORES)('runs a job inline, in a thread and in a process, minified, on %s', async (store) => {
+    const said = await runBundle(app, { ...all, STORE: urlOf(store) })
+    expect(said).toEqual({ outputs: [42, '42 in a thread', '42 in a process'], version })
+  })
 
   it('runs an XState machine, minified', async () => {
     expect(await runBundle(app, { JOBS: 'machine', STORE: 'memory:' })).toEqual({ value: 'finished' })
@@ -74,7 +70,7 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
     for (const store of ['postgres', 'redis'] as const) {
       expect(await run({ JOBS: '', STORE: urlOf(store) })).toEqual({ state: 'queued' })
     }
-  }, 60_000)
+  })
 })
 
 it('uses the recipes in docs/operations/bundling.md', () => {

@@ -13,7 +13,7 @@ import { connectWith } from '#dist/src/client/client.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { aclRules, redisCommands } from '../../scripts/redis-commands.mjs'
-import { eventually } from '../support/event.ts'
+import { eventually, within } from '../support/event.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
@@ -41,7 +41,7 @@ interface Denial {
 
 async function refusedAndMended(hf: Holdfast, { code, deny, allow, isStoreOk }: Denial): Promise<void> {
   await hf.worker({ handlers: [handle(task, (n) => n + 1)], poll: 50, id: 'claimer' })
-  expect(await (await hf.enqueue(task, 1)).result({ timeout: '10s' })).toBe(2)
+  expect(await within((await hf.enqueue(task, 1)).result(), 'the result')).toBe(2)
   await healthThat(hf, ({ ok }) => ok, 'a healthy worker')
   await deny()
   const ill = await healthThat(hf, ({ ok, claiming }) => !ok && !claiming.ok, 'claims that fail')
@@ -53,7 +53,7 @@ async function refusedAndMended(hf: Holdfast, { code, deny, allow, isStoreOk }: 
   const well = await healthThat(hf, ({ ok }) => ok, 'claims that work again')
   expect(well.problems).toEqual([])
   expect(well.claiming.each).toMatchObject([{ workerId: 'claimer', ok: true, failuresInARow: 0, lastError: null }])
-  expect(await (await hf.enqueue(task, 2)).result({ timeout: '10s' })).toBe(3)
+  expect(await within((await hf.enqueue(task, 2)).result(), 'the result')).toBe(3)
 }
 
 describe('Redis', () => {

@@ -5,15 +5,17 @@
  * HOLDFAST_CHAOS_FULL=1 sends 100,000 enqueues over 500 keys. HOLDFAST_SEED reproduces the keys and the victims, but
  * not the timing.
  */
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 import { Member } from './crew.ts'
 import { checkLedger } from './ledgers/debounce-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -41,6 +43,7 @@ it.each(Object.entries(CHAOS_STORES))(
     const ledger = join(folder.path, 'ledger')
     const kills = await play(
       hf,
+      ledger,
       (role) => new Child('debouncer.mjs', [chaosStore.url, NAMESPACE, ledger, JSON.stringify(role)]),
     )
 
@@ -62,18 +65,20 @@ it.each(Object.entries(CHAOS_STORES))(
 )
 
 /** Kills workers until the producers are done, then waits until every job has completed. Returns the number of kills. */
-async function play(hf: Holdfast, start: (role: object) => Child): Promise<number> {
+async function play(hf: Holdfast, ledger: string, start: (role: object) => Child): Promise<number> {
   const random = new SeededRandom(seed)
   const workers = ['w1', 'w2', 'w3'].map((name) => new Member(name, () => start({ worker: WORKER })))
   const producers: Child[] = []
   try {
-    await Promise.all(workers.map(({ child }) => child.line('ready', timeoutMs)))
+    await Promise.all(workers.map(({ child }) => child.line('ready')))
     for (const name of PRODUCERS) {
       const own = Array.from({ length: enqueues / PRODUCERS.length }, () => random.integer(0, keys - 1))
       producers.push(start({ producer: { name, keys: own, callers, pauseMs: 15 } }))
     }
     let isDone = false
-    const producing = Promise.all(producers.map((child) => child.line('done', timeoutMs))).finally(() => {
+    const producing = Promise.all(
+      producers.map((child) => child.line('done', { progress: () => statSync(ledger).size, idleMs: RECOVERY_MS })),
+    ).finally(() => {
       isDone = true
     })
     let kills = 0
@@ -81,7 +86,7 @@ async function play(hf: Holdfast, start: (role: object) => Child): Promise<numbe
       for (; !isDone; kills += 1) {
         const victim = workers[random.integer(0, workers.length - 1)] as Member
         // A process that is still starting runs no jobs, so killing it would test nothing.
-        await victim.child.line('ready', timeoutMs)
+        await victim.child.line('ready')
         // This delay paces the kills. It does not wait for a condition.
         await setTimeout(PACE_MS * (0.5 + random.next()))
         await victim.replace()
@@ -90,10 +95,10 @@ async function play(hf: Holdfast, start: (role: object) => Child): Promise<numbe
     const killed = killing()
     await Promise.allSettled([producing, killed])
     await Promise.all([producing, killed])
-    await pollFor('the end of all jobs', async () => {
+    await retryUntil(async (see) => {
       const { counts, total } = await hf.stats()
-      return counts.completed === total ? true : undefined
-    })
+      return see(counts.completed) === total
+    }, 'the end of all jobs')
     return kills
   } finally {
     await Promise.all([...producers, ...workers.map(({ child }) => child)].map((child) => child.kill()))

@@ -10,9 +10,8 @@ import { connect, defineEntity, type Holdfast, handleEntity } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { BankAudit } from '../support/bank-audit.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { gate, within } from '../support/event.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { gate, retryUntil, within } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
 import { CHAOS_STORES, clusterStore, type InspectedStore } from './stores.ts'
@@ -105,20 +104,20 @@ async function produce(store: InspectedStore, audit: BankAudit, workers: readonl
 }
 
 const untilBacklogAtMost = (hf: Holdfast, jobs: number): Promise<true> =>
-  pollFor(`a backlog of at most ${jobs} jobs`, async () => {
+  retryUntil(async () => {
     const { counts, total } = await hf.stats()
     if (total > jobs) throw new Error(JSON.stringify(counts))
     return true
-  })
+  }, `a backlog of at most ${jobs} jobs`)
 
 /** The job counts are not enough, because they miss a transfer that is on its way between two queues. */
 const untilNoJobData = (hf: Holdfast, store: InspectedStore): Promise<true> =>
-  pollFor('a store without job data', async () => {
+  retryUntil(async () => {
     await hf.maintain()
     const remaining = (await store.storedJobData(NAMESPACE)).filter((name) => !LASTING_DATA.test(name))
     if (remaining.length > 0) throw new Error(remaining.slice(0, 20).join(', '))
     return untilBacklogAtMost(hf, 0)
-  })
+  }, 'a store without job data')
 
 const STORES = { ...CHAOS_STORES, cluster: () => clusterStore({ appendOnly: true, appendFsync: 'always' }) }
 
@@ -126,7 +125,7 @@ describe.each(Object.entries(STORES))('entities on %s', { timeout: timeoutMs }, 
   let store: InspectedStore
   beforeAll(async () => {
     store = await startStore()
-  }, START_MS)
+  })
   afterAll(() => store.stop())
 
   it('handle each message and timer once and in order while workers are killed and the store restarts', async () => {
@@ -160,7 +159,7 @@ describe.each(Object.entries(STORES))('entities on %s', { timeout: timeoutMs }, 
     await ref.send('sign', null)
     const frozen = new Child('frozen-entity-worker.mjs', [store.url, 'frozen'], CHILD_ENV)
     onTestFinished(() => frozen.kill())
-    await frozen.line('freezing', START_MS)
+    await frozen.line('freezing')
 
     const [takenOver, mayFinish] = [gate(), gate()]
     onTestFinished(() => mayFinish.open())
@@ -172,7 +171,7 @@ describe.each(Object.entries(STORES))('entities on %s', { timeout: timeoutMs }, 
       },
     })
     await hf.worker({ handlers: [successor], reap: 200, poll: 100, maxBlocked: 0 })
-    await within(takenOver.passed, 'the takeover of the message', START_MS)
+    await within(takenOver.passed, 'the takeover of the message')
 
     // The job is running again, so only its fencing token tells the two workers apart.
     frozen.signal('SIGCONT')

@@ -7,7 +7,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { expect, it } from 'vitest'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { CHAOS_STORES } from './stores.ts'
 
 const ROUNDS = 20
@@ -41,12 +41,12 @@ async function play(url: string): Promise<void> {
     await Promise.all(jobs.filter((_, index) => ends[index] === 'cancelled').map(({ id }) => hf.cancel(id)))
   }
   await round()
-  await pollFor('the first end', async () => heard[0])
+  await retryUntil(async () => heard[0], 'the first end')
   await first.close()
   // This delay paces the load. It does not wait for a condition.
   for (let done = 1; done < ROUNDS; done += 1) await Promise.all([round(), setTimeout(AWAY_MS / (ROUNDS - 1))])
   const second = await listen(url, heard)
-  await pollFor('all ends', async () => heard[expected.length - 1])
+  await retryUntil((see) => see(heard.length) >= expected.length, 'all ends')
   await Promise.all([second.close(), hf.close()])
   expect(heard.sort()).toEqual(expected.sort())
 }

@@ -10,10 +10,11 @@ import { join } from 'node:path'
 import { connect, type Holdfast, type JobRecord } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
 import { type Plan, planFamilies, planLate, QUEUES } from './graph-plan.ts'
 import { everyJob, nextNumber, readLedger } from './ledgers/ledger.ts'
@@ -33,7 +34,6 @@ const FAULTS = Math.ceil(JOBS / 250)
  */
 const FAULT_EVERY_MS = { least: 1_000, most: 4_000 }
 const FAMILY_EVERY_MS = 400
-const MAKING_MS = START_MS + 30 * JOBS
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 4 }
 
 it.each(Object.entries(CHAOS_STORES))(
@@ -106,12 +106,13 @@ async function play(hf: Holdfast, { chaosStore, crew, folder }: Scene): Promise<
   producers.add('late', planLate(late, random.fork()))
   crew.push(...producers.members)
   const startedAt = performance.now()
-  for (const { child } of crew) await child.line('ready', START_MS)
+  for (const { child } of crew) await child.line('ready')
   const startMs = (performance.now() - startedAt) / crew.length
   const everyMs = Math.min(FAULT_EVERY_MS.most, Math.max(FAULT_EVERY_MS.least, startMs))
   producers.begin()
   const { kills, freezes } = await trouble(crew, { random, leaseMs: LEASE_MS, least: FAULTS, everyMs })
-  for (const { child } of producers.members) await child.line('done', MAKING_MS)
+  for (const { child } of producers.members)
+    await child.line('done', { progress: async () => (await hf.stats()).total, idleMs: RECOVERY_MS })
   const jobs = await settled(hf, place.ledger)
   const counts = Object.entries((await hf.stats()).counts).flatMap(([state, count]) =>
     count > 0 ? [`${count} ${state}`] : [],
@@ -131,7 +132,7 @@ async function play(hf: Holdfast, { chaosStore, crew, folder }: Scene): Promise<
 async function settled(hf: Holdfast, ledger: string): Promise<readonly JobRecord[]> {
   let [unfinished, left] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
   for (;;) {
-    const jobs = await pollFor('more jobs are where they belong', async () => {
+    const jobs = await retryUntil(async () => {
       const { counts, total } = await hf.stats()
       const { completed, dlq, cancelled, waiting } = counts
       const before = unfinished
@@ -144,7 +145,7 @@ async function settled(hf: Holdfast, ledger: string): Promise<readonly JobRecord
       if (unkept.length >= left) throw new Error(`${unkept.length} are not: ${unkept.slice(0, 5).join('; ')}`)
       left = unkept.length
       return []
-    })
+    }, 'more jobs are where they belong')
     if (jobs.length > 0) return jobs
   }
 }

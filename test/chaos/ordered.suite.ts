@@ -12,10 +12,11 @@ import { pathToFileURL } from 'node:url'
 import { connect } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -62,7 +63,7 @@ async function staged(make: () => Promise<ChaosStore>): Promise<void> {
 async function startMembers(members: Member[], place: Place): Promise<void> {
   const enter = (member: Member): Promise<string> => {
     members.push(member)
-    return member.child.line('ready', START_MS)
+    return member.child.line('ready')
   }
   // A replacement reuses its predecessor's worker id, so it takes over the same partitions.
   for (const id of ['w1', 'w2', 'w3', 'w4']) await enter(workerMember(id, place, { ...WORKER, id }))
@@ -95,18 +96,19 @@ async function play(
     topics: { [TOPIC.name]: { partitions: PARTITIONS } },
   })
   const earlier = startEarlier(place)
-  for (const each of earlier) await each.line('ready', START_MS)
+  for (const each of earlier) await each.line('ready')
   await startMembers(crew, place)
   const { kills, freezes } = await trouble(IS_LONG ? crew.slice(0, 4) : crew, {
     ...{ random: new SeededRandom(seed), leaseMs: LEASE_MS, least: FAULTS, everyMs: IS_LONG ? 1_000 : 400 },
   })
-  for (const { child } of crew.slice(4)) await child.line('done', START_MS)
+  for (const { child } of crew.slice(4))
+    await child.line('done', { progress: async () => (await hf.stats()).total, idleMs: RECOVERY_MS })
   for (let completed = 0; completed < JOBS; ) {
-    completed = await pollFor('more jobs have ended', async () => {
+    completed = await retryUntil(async () => {
       const { counts } = await hf.stats()
       if (counts.completed > completed) return counts.completed
       throw new Error(JSON.stringify(counts))
-    })
+    }, 'more jobs have ended')
   }
   const text = readFileSync(place.ledger, 'utf8')
   const ledger = parseLedger(text)

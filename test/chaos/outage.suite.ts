@@ -10,8 +10,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
@@ -91,26 +90,26 @@ async function suffer(outage: Outage, { hf, tail, workers, random }: Scene): Pro
     expect(problems[0], `health() during ${outage.name}`).toMatch(CAUSE)
   } else {
     const begunEpoch = Date.now() * 1000
-    await pollFor(`work continues or health() names the cause during ${outage.name}`, async () => {
+    await retryUntil(async () => {
       if ([...tail.starts()].some(({ epoch }) => epoch > begunEpoch)) return true
       const { problems, warnings } = await hf.health()
       // With delayed packets, the round trips of one claim can take as long as these short leases.
       const slowStore =
         outage.name === 'delay' ? warnings.find(({ text }) => text.includes('network is slow')) : undefined
       return slowStore ?? problems.find((problem) => CAUSE.test(problem))
-    })
+    }, `work continues or health() names the cause during ${outage.name}`)
   }
   await lasts
   await outage.heal()
   const healedAt = performance.now()
   const healedEpoch = Date.now() * 1000
   const silent = new Set(workers.map(({ child }) => child.pid))
-  await pollFor(`both workers claim after ${outage.name}`, async () => {
+  await retryUntil(async (see) => {
     for (const { epoch, pid } of tail.starts()) if (epoch > healedEpoch) silent.delete(pid)
-    return silent.size === 0 ? true : undefined
-  })
+    return see(silent.size) === 0
+  }, `both workers claim after ${outage.name}`)
   const resumedMs = Math.round(performance.now() - healedAt)
-  await pollFor(`health() is well after ${outage.name}`, async () => ((await hf.health()).ok ? true : undefined))
+  await retryUntil(async () => ((await hf.health()).ok ? true : undefined), `health() is well after ${outage.name}`)
   expect(performance.now() - healedAt, `health() after ${outage.name}`).toBeLessThan(WELL_MS)
   return resumedMs
 }
@@ -125,7 +124,7 @@ async function play(): Promise<void> {
   const workers = ['w1', 'w2'].map((name) => workerMember(name, place, WORKER))
   const source = producer('p1', place, { from: 0, to: 1_000_000, batch: 5, everyMs: 100 })
   children.push(source, ...workers.map(({ child }) => child))
-  await Promise.all([source, ...workers.map(({ child }) => child)].map((child) => child.line('ready', START_MS)))
+  await Promise.all([source, ...workers.map(({ child }) => child)].map((child) => child.line('ready')))
   const scene = { hf, tail, workers, random }
   const kinds = outageTarget.outages(proxy)
   const until = performance.now() + SECONDS * 1_000
@@ -142,10 +141,10 @@ async function play(): Promise<void> {
   }
   source.send('stop')
   await source.line('done')
-  await pollFor('all jobs have ended', async () => {
+  await retryUntil(async (see) => {
     const { counts, total } = await direct.stats()
-    return counts.completed === total ? true : undefined
-  })
+    return see(counts.completed) === total
+  }, 'all jobs have ended')
   const ledger = readLedger(place.ledger)
   const [maximum] = [...resumed].sort(([, a], [, b]) => b - a)
   console.log(`${resumed.length} faults, slowest to resume ${maximum?.join(' ')} ms, ${ledger.accepted.size} jobs,`)

@@ -11,7 +11,7 @@ import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { launchChromium } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { createShop } from '../support/shop.mjs'
@@ -53,11 +53,11 @@ async function drill(makeStore: typeof memory, recover: Recover): Promise<void> 
   const work = async (isDown: boolean, completed: number): Promise<void> => {
     await runUntilKilled({ isDown })
     const worker = await hf.worker(shop(isDown).worker)
-    await pollFor('the jobs finish', async () => {
+    await retryUntil(async () => {
       const { counts } = await hf.stats('default')
       expect(counts).toMatchObject({ dlq: 2 * ORDERS, completed, queued: 0, running: 0, scheduled: 0 })
       return true
-    })
+    }, 'the jobs finish')
     await worker.stop()
   }
 
@@ -94,7 +94,7 @@ async function abortReplay(hf: holdfast.Holdfast): Promise<void> {
   // The limit holds the call back until it is aborted.
   await hf.setPolicy('default', { enqueueRate: { limit: 5, per: '1h' } })
   const aborted = expect(hf.replayMany({}, { signal: stop.signal })).rejects.toThrow('abort')
-  await pollFor('the first replays', async () => (await hf.stats()).counts.queued || undefined)
+  await retryUntil(async () => (await hf.stats()).counts.queued || undefined, 'the first replays')
   stop.abort()
   await aborted
   await hf.setPolicy('default', { enqueueRate: null })

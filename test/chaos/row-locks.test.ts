@@ -7,8 +7,8 @@ import { type Client, Pool } from 'pg'
 import { afterEach, expect, it } from 'vitest'
 import { PostgresStage } from '../postgres/stage.ts'
 import { SeededRandom } from '../simulation/random.ts'
-import { gate } from '../support/event.ts'
-import { pollFor } from '../support/poll.ts'
+import { gate, retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { seed } from '../support/seeds.ts'
 import { captureWarnings } from '../support/warnings.ts'
 
@@ -58,11 +58,11 @@ async function lockRandomRows(tx: Client, random: SeededRandom): Promise<void> {
     const rows = `holdfast.${relname} WHERE ${QUEUE_TABLES.includes(relname) ? "queue LIKE 'frozen-%'" : 'true'}`
     const text = `SELECT FROM ${rows} ORDER BY random() LIMIT (SELECT 1 + count(*) / 5 FROM ${rows}) FOR UPDATE SKIP LOCKED`
     if (OFTEN_EMPTY.includes(relname)) await tx.query(text)
-    else await pollFor(`a row of ${relname}`, async () => (await tx.query(text)).rows[0])
+    else await retryUntil(async () => (await tx.query(text)).rows[0], `a row of ${relname}`)
   }
 }
 
-it(`continues the work that needs no locked row (seed ${seed})`, { timeout: 120_000 }, async () => {
+it(`continues the work that needs no locked row (seed ${seed})`, async () => {
   const server = await stage.server({ settings: { fsync: 'off' } })
   // The application's pool is the harder case, because its connections have no lock timeout.
   const pool = new Pool({ connectionString: server.url, max: 4 })
@@ -100,8 +100,8 @@ it(`continues the work that needs no locked row (seed ${seed})`, { timeout: 120_
   for (const topic of Object.keys(TOPICS)) old.push((await hf.enqueue(plain, 'old', { topic, key: 'a' })).id)
   const neighbours = await hf.enqueueMany(Array.from({ length: 20 }, () => ({ job: plain, input: 'old' })))
   await hf.worker({ handlers, queues: [...QUEUES, ...Object.keys(TOPICS)], concurrency: 100, lease: '2m' })
-  await pollFor('the old jobs run', async () => inputs.filter((input) => input === 'old').length === 42 || undefined)
-  await pollFor('a heartbeat', async () => (await tx.query('SELECT FROM holdfast.series')).rows[0])
+  await retryUntil((see) => see(inputs.filter((input) => input === 'old').length) === 42, 'the old jobs run')
+  await retryUntil(async () => (await tx.query('SELECT FROM holdfast.series')).rows[0], 'a heartbeat')
   await tx.query('BEGIN')
   await hf.publishTx(tx, 'old', 'staged', 2)
   await tx.query('COMMIT')
@@ -115,15 +115,15 @@ it(`continues the work that needs no locked row (seed ${seed})`, { timeout: 120_
 
   const completed = (ids: readonly string[]) => {
     const text = "SELECT unnest($1::text[]) EXCEPT SELECT id FROM holdfast.archive WHERE state = 'completed'"
-    return expect.poll(async () => (await tx.query(text, [ids])).rows, { interval: 200, timeout: 60_000 }).toEqual([])
+    return expectEventually(async () => (await tx.query(text, [ids])).rows).toEqual([])
   }
   // The first client's row in `enqueue_receipt` is locked, and its entity messages need that row.
   const producer = await connect(pool, { logger })
   stage.defer(() => producer.close())
   await completed([...free.rows.map(({ id }) => id), ...(await enqueueWave(producer, 'new', QUEUES.slice(0, 3)))])
   await hf.maintain()
-  await pollFor('the new schedule fires', async () => inputs.includes('new tick') || undefined)
-  await pollFor('the warning', async () => withCode('ROW_LOCKED')[0])
+  await retryUntil(() => inputs.includes('new tick'), 'the new schedule fires')
+  await retryUntil(async () => withCode('ROW_LOCKED')[0], 'the warning')
 
   await tx.query('ROLLBACK')
   await completed([...old, ...neighbourIds])

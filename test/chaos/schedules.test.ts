@@ -8,8 +8,8 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { Member } from './crew.ts'
 import { everyJob } from './ledgers/ledger.ts'
@@ -42,7 +42,7 @@ it.each(Object.entries(CHAOS_STORES))(
 async function play(hf: Holdfast, chaosStore: ChaosStore, crew: readonly Member[]): Promise<void> {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
-  const allReady = () => Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
+  const allReady = () => Promise.all(crew.map(({ child }) => child.line('ready')))
   await allReady()
   const firstLines = crew.flatMap(({ child }) => child.lines.map((line) => line.split(' ')))
   let kills = 0
@@ -53,14 +53,15 @@ async function play(hf: Holdfast, chaosStore: ChaosStore, crew: readonly Member[
   }
   await allReady()
   const healedAt = Date.now()
-  await pollFor('the ticks of now', async () =>
-    (await hf.schedules()).every(({ lastAt }) => (lastAt ?? 0) > healedAt) ? true : undefined,
+  await retryUntil(
+    async () => (await hf.schedules()).every(({ lastAt }) => (lastAt ?? 0) > healedAt),
+    'the ticks of now',
   )
   for (const id of ['every', 'cron']) await hf.pauseSchedule(id)
-  await pollFor('the end of all jobs', async () => {
+  await retryUntil(async (see) => {
     const { counts, total } = await hf.stats()
-    return counts.completed === total ? true : undefined
-  })
+    return see(counts.completed) === total
+  }, 'the end of all jobs')
   const jobs = await everyJob(hf)
   const missed: string[] = []
   for (const { id, lastAt, missed: count } of await hf.schedules()) {

@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { producer } from './crew.ts'
 import { duplicatesOf, readLedger, violations } from './ledgers/ledger.ts'
@@ -45,11 +45,8 @@ export function servicesSuite(store: string, make: () => Promise<SharedStore>): 
       await folder?.remove()
     })
 
-    it(
-      `completes ${JOBS} jobs across two services, a deploy of a new job type, three outages and a failed import`,
-      () => play(place, folder.path),
-      180_000,
-    )
+    it(`completes ${JOBS} jobs across two services, a deploy of a new job type, three outages and a failed import`, () =>
+      play(place, folder.path))
   })
 }
 
@@ -61,7 +58,7 @@ async function play(place: SharedStore, folder: string): Promise<void> {
     const worker = { lease: LEASE_MS, reap: 200, concurrency: 2, module: MODULE, ...options }
     const child = new Child('service.mjs', [place.url, NAMESPACE, ledger, JSON.stringify(worker)], env)
     children.push(child)
-    await child.line('ready', START_MS)
+    await child.line('ready')
     return child
   }
   const produce = (name: string, to: number, types: readonly string[]): Child => {
@@ -76,21 +73,21 @@ async function play(place: SharedStore, folder: string): Promise<void> {
     await setTimeout(1.5 * LEASE_MS)
     await heal()
     const before = await completed()
-    await pollFor('jobs end again, or none is left', async () => {
+    await retryUntil(async () => {
       const { counts, total } = await hf.stats()
       return counts.completed > before || counts.completed === total ? true : undefined
-    })
+    }, 'jobs end again, or none is left')
   }
 
   const mailers = await Promise.all([1, 2].map(() => service({ types: ['mail.send'] })))
   const resizer = await service({ threadTypes: ['image.resize'] })
   const first = produce('p1', JOBS / 2, ['mail.send', 'image.resize'])
-  await pollFor('work resumes', async () => ((await completed()) > JOBS / 20 ? true : undefined))
+  await retryUntil(async (see) => see(await completed()) > JOBS / 20, 'work resumes')
   await outage()
 
   // Jobs of the new type arrive before any process has a handler for them.
   const second = produce('p2', JOBS / 2 - 1, ['report.build', 'mail.send'])
-  await second.line('ready', START_MS)
+  await second.line('ready')
   for (const old of mailers) {
     await service({ types: ['mail.send', 'report.build'] })
     old.send('stop')
@@ -102,14 +99,12 @@ async function play(place: SharedStore, folder: string): Promise<void> {
   const last = await hf.enqueue('image.resize', { endsThread: true }, { idempotencyKey: 'p3-0' })
   await outage()
   await Promise.all([first, second].map((child) => child.line('done')))
-  // Wait for each tenth separately, so that a stall times out but a slow machine does not.
-  for (let tenths = 1; tenths <= 10; tenths += 1) {
-    await pollFor(`${tenths} tenths of the jobs have ended`, async () => {
-      const { counts, total } = await hf.stats()
-      if (counts.completed + counts.dlq >= (tenths * JOBS) / 10 && total === JOBS) return true
-      throw new Error(`${JSON.stringify(counts)}; the service with threads said ${resizer.errors}`)
-    })
-  }
+  await retryUntil(async (see) => {
+    const { counts, total } = await hf.stats()
+    return see(counts.completed + counts.dlq) >= JOBS && total === JOBS
+  }, 'all jobs finish').catch((cause: unknown) => {
+    throw new Error(`The service with threads said: ${resizer.errors}`, { cause })
+  })
   const found = readLedger(ledger)
   console.log(`${JOBS} jobs, ${duplicatesOf(found)} repeated runs`)
   expect(await hf.stats()).toMatchObject({ counts: { completed: JOBS, dlq: 0 } })

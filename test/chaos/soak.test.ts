@@ -10,10 +10,11 @@ import { setTimeout } from 'node:timers/promises'
 import { connect } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 import { type Member, workerMember } from './crew.ts'
 import { readLedger, violations } from './ledgers/ledger.ts'
 import { type SoakStage, STAGES } from './soak-stages.ts'
@@ -37,7 +38,6 @@ const RSS_SLACK = 160 * MEBIBYTE
  */
 const THREADS = 2
 const FILES_SLACK = 2 + THREADS * 4
-const MEASURE_MS = 60_000
 
 interface Measure {
   readonly heapUsed: number
@@ -52,9 +52,7 @@ interface Measure {
 async function measured(soaker: Child, turn: number): Promise<Measure> {
   soaker.send(`measure ${turn}`)
   const start = `measured ${turn} `
-  const until = performance.now() + MEASURE_MS
-  while (!soaker.lines.some((line) => line.startsWith(start)) && performance.now() < until) await setTimeout(50)
-  return JSON.parse((await soaker.line(start)).slice(start.length)) as Measure
+  return JSON.parse((await soaker.line(start, { idleMs: RECOVERY_MS })).slice(start.length)) as Measure
 }
 
 /** Runs one random fault: a store outage, a freeze of the surviving process, or a kill of the other process. */
@@ -134,7 +132,7 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
           ? workerMember('w2', { url: stage.url, namespace: NAMESPACE, ledger }, { ...WORKER, workMs: 10 })
           : null
         try {
-          await soaker.line('ready', START_MS)
+          await soaker.line('ready')
           await setTimeout(WARM_UP_MS)
           const first = await measured(soaker, 1)
           const connections = await stage.connections()
@@ -151,18 +149,16 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
           expect(last.accepted.task).toBeGreaterThan(first.accepted.task)
           const most = Math.max(connections, CLIENTS * stage.connectionsMax)
           // The server may not have noticed yet that the last faults closed some connections.
-          await pollFor(`at most ${most} connections`, async () =>
-            (await stage.connections()) <= most ? true : undefined,
-          )
+          await retryUntil(async (see) => see(await stage.connections()) <= most, `at most ${most} connections`)
           soaker.send('stop')
           await soaker.line('stopped')
           await soaker.exited
           if (stage.isShared) {
             const hf = await connect(stage.directUrl, { namespace: NAMESPACE })
-            await pollFor('all jobs have ended', async () => {
+            await retryUntil(async (see) => {
               const { counts, total } = await hf.stats()
-              return counts.completed === total ? true : undefined
-            })
+              return see(counts.completed) === total
+            }, 'all jobs have ended')
             expect((await violations(hf, readLedger(ledger), WORKER.lease)).slice(0, 20)).toEqual([])
             expect((await wildViolations(stage.directUrl, ledger)).slice(0, 20)).toEqual([])
             expect((await stage.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])

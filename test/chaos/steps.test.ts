@@ -12,8 +12,8 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { Member, trouble } from './crew.ts'
@@ -69,7 +69,7 @@ async function play(hf: Holdfast, crew: readonly Member[]): Promise<readonly str
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
   const startedAt = performance.now()
-  for (const { child } of crew) await child.line('ready', START_MS)
+  for (const { child } of crew) await child.line('ready')
   const everyMs = Math.min(FAULT_EVERY_MS.most, Math.max(FAULT_EVERY_MS.least, (performance.now() - startedAt) / 3))
   const until = performance.now() + JOBS * JOB_EVERY_MS
   const isEnough = async () => performance.now() > until
@@ -79,11 +79,11 @@ async function play(hf: Holdfast, crew: readonly Member[]): Promise<readonly str
   ])
   console.log(`${kills} kills, ${freezes} freezes`)
   for (let done = 0; done < JOBS; )
-    done = await pollFor('more jobs have completed', async () => {
+    done = await retryUntil(async () => {
       const { counts } = await hf.stats()
       if (counts.completed === done) throw new Error(JSON.stringify(counts))
       return counts.completed
-    })
+    }, 'more jobs have completed')
   return ids
 }
 

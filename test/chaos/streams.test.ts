@@ -9,10 +9,11 @@ import { join } from 'node:path'
 import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 import { Member, type Place, trouble } from './crew.ts'
 import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -93,21 +94,22 @@ async function play(
   await stream.groups()
   for (const name of ['c1', 'c2', 'c3', 'c4']) crew.push(consumer(name, place))
   for (const name of ['p1', 'p2']) crew.push(producer(name, place))
-  await Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
+  await Promise.all(crew.map(({ child }) => child.line('ready')))
   const { kills, freezes } = await trouble(IS_LONG ? crew.slice(0, 4) : crew, {
     ...{ random: new SeededRandom(seed), leaseMs: IS_LONG ? 5 * LEASE_MS : LEASE_MS, least: FAULTS },
     everyMs: IS_LONG ? 1_000 : 400,
     // In a long run, the faults continue until all events are published.
     isEnough: async () => !IS_LONG || (await published(hf)) >= EVENTS,
   })
-  for (const { child } of crew.slice(4)) await child.line('done', START_MS)
+  for (const { child } of crew.slice(4))
+    await child.line('done', { progress: () => published(hf), idleMs: RECOVERY_MS })
   for (let lag = Number.POSITIVE_INFINITY; lag > 0; ) {
-    lag = await pollFor('more events are acknowledged', async () => {
+    lag = await retryUntil(async () => {
       const groups = await stream.groups()
       const left = groups.reduce((sum, group) => sum + group.lag, 0)
       if (groups.length === Object.keys(GROUPS).length && left < lag) return left
       throw new Error(JSON.stringify(groups))
-    })
+    }, 'more events are acknowledged')
   }
   const survivors = new Set(crew.map(({ child }) => child.pid))
   const log = await readLog(stream, PARTITIONS)

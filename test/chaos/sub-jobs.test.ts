@@ -11,7 +11,7 @@ import { connect, defineJob, type Holdfast } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { checkLedger } from './ledgers/sub-job-ledger.ts'
@@ -73,12 +73,12 @@ it.each(Object.entries({ ...CHAOS_STORES, cluster: clusterStore }))(
     // The last workers may have been killed before they ran the triggers that release the pinned jobs.
     const survivor = startWorker()
     onTestFinished(() => survivor.kill())
-    await pollFor('a store without job data', async () => {
+    await retryUntil(async () => {
       await hf.maintain()
       const remaining = await chaosStore.storedJobData(NAMESPACE)
       if (remaining.length > 0) throw new Error(remaining.slice(0, 20).join(', '))
       return true
-    })
+    }, 'a store without job data')
     await survivor.kill()
     expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   },
@@ -119,11 +119,11 @@ function planKill(generation: number, random: SeededRandom): KillPlan {
 /** Fails if the job counts stop changing, which is how a caller that is never resumed shows. */
 async function untilCompleted(hf: Holdfast, { signal }: AbortController): Promise<void> {
   for (let previous = '', isDone = false; !isDone && !signal.aborted; )
-    await pollFor('a change in the job counts', async () => {
+    await retryUntil(async () => {
       const { counts, total } = await hf.stats()
       if (JSON.stringify(counts) === previous) throw new Error(previous)
       previous = JSON.stringify(counts)
       isDone = counts.completed === total
       return true
-    })
+    }, 'a change in the job counts')
 }

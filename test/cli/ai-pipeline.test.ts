@@ -6,6 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { type CliProcess, startNode, temporaryFolder } from '../support/cli.ts'
 import { installExamples } from '../support/examples.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
 /** Records each call. Pauses the tool, or an answer after three tokens, while the matching file exists. */
@@ -93,7 +94,7 @@ async function expectFinalTranscript(...lines: string[]): Promise<void> {
 }
 
 const button = (name: string) => page.getByRole('button', { name })
-const poll = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 30_000 })
+const poll = <T>(read: () => T | Promise<T>) => expectEventually(read)
 const readCalls = () => readFileSync(join(project, 'calls'), 'utf8').trim().split('\n')
 const killWorker = () => process.kill(Number(readFileSync(join(project, 'worker.pid'), 'utf8')), 'SIGKILL')
 
@@ -108,7 +109,7 @@ beforeAll(async () => {
   watchRequests(context, base, (problem) => problems.push(problem))
   page = await context.newPage()
   page.on('pageerror', (error) => problems.push(error.message))
-}, 90_000)
+})
 
 afterEach(() => expect(problems.splice(0)).toEqual([]))
 
@@ -139,7 +140,7 @@ test('repeats no finished call when the worker is killed during an approval, a t
   const cancel = readCalls()[1]
   expect(cancel).toMatch(/^cancel [\w-]{43}$/)
   expect(readCalls()).toEqual(['after-user', cancel, cancel, 'after-tool', 'after-tool'])
-}, 120_000)
+})
 
 test("imports an old chat, shows an operator's reply, and finishes a refund that the dashboard approves", async () => {
   const old = ['Order 17 arrived broken.', 'I am sorry. A colleague will reply here.']
@@ -164,7 +165,7 @@ test("imports an old chat, shows an operator's reply, and finishes a refund that
   const result = 'Order 17 is refunded.'
   await expectFinalTranscript(...asked, `refund({"order":17}) ${result}`, 'Hello', GREETING, `${result} ${CLOSING}`)
   expect(readCalls()).toEqual(['after-user', 'after-user', 'refund', 'after-tool'])
-}, 90_000)
+})
 
 test('scrolls to new answers, unless the user has scrolled up', async () => {
   const topOf = async (text: string) => (await page.getByText(text).last().boundingBox())?.y ?? Number.NaN
@@ -181,7 +182,7 @@ test('scrolls to new answers, unless the user has scrolled up', async () => {
   expect(await topOf('A long question')).toBe(position)
   await send('Cancel order 1')
   expect(await topOf('Deny')).toSatisfy(isInView)
-}, 90_000)
+})
 
 test('continues after a reload, and Stop aborts the model call but stores and charges the turn', async () => {
   const resume = pause('after-user')
@@ -270,4 +271,4 @@ test('exits cleanly on SIGINT, and the open page continues after the restart', a
   resume()
   await startServer()
   await expectFinalTranscript('Hello', GREETING)
-}, 90_000)
+})

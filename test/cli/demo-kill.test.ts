@@ -13,7 +13,7 @@ const KILLS = 10
 const FILES = 250 * KILLS
 const KILL_AFTER_MS_MAX = 450
 
-it(`loses no jobs in ${KILLS} kills`, { timeout: 180_000 }, async () => {
+it(`loses no jobs in ${KILLS} kills`, async () => {
   console.log(`seed ${seed}`)
   const random = new SeededRandom(seed)
   const root = temporaryFolder()

@@ -17,7 +17,8 @@ import { openBackend } from '../redis/support.ts'
 import { redisUser } from '../servers/documented-grants.ts'
 import { runInProcess } from '../support/cli.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { announce, heartbeatOf } from '../support/protocol.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
@@ -82,9 +83,7 @@ describe('Redis', () => {
     })
     const startWorker = async (options: Parameters<typeof hf.worker>[0]) => {
       const worker = await hf.worker(options)
-      await expect
-        .poll(async () => (await hf.workers()).some(({ id }) => id === worker.id), { timeout: 10_000 })
-        .toBe(true)
+      await expectEventually(async () => (await hf.workers()).some(({ id }) => id === worker.id)).toBe(true)
       return worker
     }
     try {
@@ -129,7 +128,7 @@ describe('Redis', () => {
     clock.set(5_000)
     // A slow round trip shifts the measurement by up to half of its duration.
     const measured = async () => (await doctor(durable.url, fresh())).check('clock of the store')
-    await expect.poll(measured, { timeout: 10_000 }).toMatchObject({
+    await expectEventually(measured).toMatchObject({
       status: 'note',
       found: expect.stringMatching(/^(5(\.\d)?|4\.9) s ahead of this machine$/),
     })
@@ -199,7 +198,7 @@ describe('Redis', () => {
       const naming = problems.filter((text) => text.includes(`${rule} `) || text.includes(`'${rule.slice(1)}'`))
       expect(naming.join(), rule).toContain('ACL SETUSER')
     }
-  }, 120_000)
+  })
 
   it('passes a user without the channel, and notes that results are polled', async () => {
     const { code, check } = await doctorWithout('&hf:{least}:*')
@@ -349,10 +348,10 @@ describe('PostgreSQL', () => {
     const rival = await server.connect({ database })
     await rival.query('BEGIN; LOCK TABLE holdfast.job')
     const examined = doctor(url)
-    await pollFor('each connection of the store waits', async () => {
+    await retryUntil(async (see) => {
       const waiting = await server.query('SELECT FROM pg_locks WHERE NOT granted')
-      return waiting.length === 4 || undefined
-    })
+      return see(waiting.length) === 4
+    }, 'each connection of the store waits')
     await rival.query('ROLLBACK')
     await rival.end()
     const { code, check } = await examined

@@ -35,20 +35,16 @@ describe('examples', () => {
     ['tenant-api-client.mjs', [/acme: 12 synced, [1-9]\d* rejected/, /globex: 4 synced, 0 rejected/, /16 of 16 jobs/]],
     ['accounts.mjs', [/transfers: accepted, declined/, /checking has 30/, /savings has 70/]],
     ['ordered-orders.mjs', [/was killed in the middle/, /8 of 8 customers in order/]],
-  ])(
-    '%s',
-    async (name, patterns) => {
-      // Only this example gets an argument, because others would read it as a worker name.
-      const args = name === 'inspector.mjs' ? ['--no-browser'] : []
-      const { code, stdout, stderr } = await startNode([join('examples', name), ...args], {
-        cwd: project,
-        env: { PORT: String(await freePort()) },
-      }).ended
-      expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-      for (const text of patterns) expect(stdout).toMatch(text)
-    },
-    60_000,
-  )
+  ])('%s', async (name, patterns) => {
+    // Only this example gets an argument, because others would read it as a worker name.
+    const args = name === 'inspector.mjs' ? ['--no-browser'] : []
+    const { code, stdout, stderr } = await startNode([join('examples', name), ...args], {
+      cwd: project,
+      env: { PORT: String(await freePort()) },
+    }).ended
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    for (const text of patterns) expect(stdout).toMatch(text)
+  })
 
   it('approval.mjs', async () => {
     const env = { PORT: String(await freePort()) }
@@ -64,7 +60,7 @@ describe('examples', () => {
     expect(await (await fetch(link, form)).text()).toContain('Thank you')
     const stdout = expect.stringMatching(/^mail .*\nthe bank pays 420 .*\napproved by Ada\n$/)
     expect(await ended).toMatchObject({ code: 0, stderr: '', stdout })
-  }, 60_000)
+  })
 
   it('redis-workers.mjs', async () => {
     const server = await RedisServer.start({ appendOnly: true })

@@ -65,7 +65,7 @@ test('an order survives SIGKILL and a declined card, ships, and is refunded', as
   expect(await readButtons()).toEqual([])
   await page.getByRole('link', { name: 'Open the dashboard' }).click()
   await page.locator('.statechart [aria-current]').getByText('refunded').waitFor()
-}, 60_000)
+})
 
 test('an unpaid order expires, and an unknown order is reported', async () => {
   await restartServer({ PAY_WITHIN_MS: '100' })
@@ -74,4 +74,4 @@ test('an unpaid order expires, and an unknown order is reported', async () => {
   expect(await readButtons()).toEqual([])
   await page.goto(`${base}/?order=00000000`)
   await see('This order was not found.')
-}, 60_000)
+})

@@ -284,10 +284,10 @@ it('a job that crashes the whole process is dead-lettered after three crashes, a
       if (code !== 0) deaths += 1
     }
   })()
-  await eventually(async () => (await hf.get(poison.id))?.state === 'dlq', 'the poison is dead', 30_000)
+  await eventually(async (see) => see((await hf.get(poison.id))?.state) === 'dlq', 'the poison is dead')
   // Jobs that run next to the poison job also lose an attempt in a crash. Their history shows it, but they are not
   // dead-lettered.
-  await eventually(async () => (await hf.stats()).counts.completed === 20, 'the others are done', 30_000)
+  await eventually(async (see) => see((await hf.stats()).counts.completed) === 20, 'the others are done')
   isOver = true
   for (const { child } of started) if (child.exitCode === null && child.signalCode === null) child.kill('SIGTERM')
   await supervised
@@ -301,4 +301,4 @@ it('a job that crashes the whole process is dead-lettered after three crashes, a
     const outcomes = (await hf.attempts(id)).map(({ outcome, failure }) => failure?.code ?? outcome)
     expect(new Set([...outcomes, 'LEASE_EXPIRED'])).toEqual(new Set(['succeeded', 'LEASE_EXPIRED']))
   }
-}, 60_000)
+})

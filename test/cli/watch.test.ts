@@ -4,6 +4,7 @@ import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, startCli, temporaryFolder } from '../support/cli.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { runRedraft, runTalk, runVideo, startTalk } from '../support/pipeline.ts'
 import { requirePosix } from '../support/platform.ts'
 import { silent } from '../support/silent.ts'
@@ -111,7 +112,7 @@ it('says that a suspended caller waits for its sub-jobs', async () => {
   const [caller, unhandled] = [defineJob<null>('caller'), defineJob<null>('unhandled', { queue: 'elsewhere' })]
   await hf.worker({ handlers: [handle(caller, (_input, ctx) => ctx.invoke('ask', unhandled, null))] })
   const { id } = await hf.enqueue(caller, null)
-  await expect.poll(async () => (await hf.get(id))?.state, { timeout: 20_000 }).toBe('scheduled')
+  await expectEventually(async () => (await hf.get(id))?.state).toBe('scheduled')
   const { stdout } = await holdfast('steps', id)
   expect(stdout).toMatch(/ask +waiting .* 1 × unhandled\nWaiting for the sub-jobs of 'ask' since [^\n]+\n$/)
 })

@@ -11,7 +11,6 @@ import { ALONE, STORES, type StoreName } from '../projects.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs')
-const LIST_MS = 300_000
 const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) =>
   normalizePath(`test/${path}`),
 )
@@ -36,26 +35,22 @@ async function list(set: string, ...args: string[]): Promise<readonly Listed[]> 
   return (JSON.parse(stdout) as Listed[]).map((each) => ({ ...each, file: normalizePath(relative(ROOT, each.file)) }))
 }
 
-it(
-  'npm test and npm run test:stores together run each test file once in each of its projects',
-  async () => {
-    const listed = [...(await list('core', '--filesOnly')), ...(await list('stores', '--filesOnly'))]
-    const isFeature = (file: string): boolean => dirname(dirname(file)) === 'test/conformance'
-    const expected = files
-      .filter((file) => file.endsWith('.test.ts'))
-      .flatMap((file) =>
-        (isFeature(file) ? STORES : [file === ALONE.file ? ALONE.project : 'general']).map(
-          (project) => `${project} ${file}`,
-        ),
-      )
-    const isReplay = ({ projectName }: Listed): boolean => projectName.startsWith('seed-')
-    const regular = listed.filter((each) => !isReplay(each))
-    expect(regular.map(({ projectName, file }) => `${projectName} ${file}`).sort()).toEqual(expected.sort())
-    const replays = listed.filter(isReplay)
-    expect(replays.map(({ file }) => file).sort()).toEqual(FAILED_SEEDS.map(({ file }) => file).sort())
-  },
-  LIST_MS,
-)
+it('npm test and npm run test:stores together run each test file once in each of its projects', async () => {
+  const listed = [...(await list('core', '--filesOnly')), ...(await list('stores', '--filesOnly'))]
+  const isFeature = (file: string): boolean => dirname(dirname(file)) === 'test/conformance'
+  const expected = files
+    .filter((file) => file.endsWith('.test.ts'))
+    .flatMap((file) =>
+      (isFeature(file) ? STORES : [file === ALONE.file ? ALONE.project : 'general']).map(
+        (project) => `${project} ${file}`,
+      ),
+    )
+  const isReplay = ({ projectName }: Listed): boolean => projectName.startsWith('seed-')
+  const regular = listed.filter((each) => !isReplay(each))
+  expect(regular.map(({ projectName, file }) => `${projectName} ${file}`).sort()).toEqual(expected.sort())
+  const replays = listed.filter(isReplay)
+  expect(replays.map(({ file }) => file).sort()).toEqual(FAILED_SEEDS.map(({ file }) => file).sort())
+})
 
 describe('conformance suites', () => {
   /** For each store, its tests as `feature/name.suite > title`. */
@@ -71,7 +66,7 @@ describe('conformance suites', () => {
         own.map(({ file, name }) => `${basename(dirname(file))}/${name}`),
       )
     }
-  }, LIST_MS)
+  })
 
   const suites = files.filter((file) => file.startsWith('test/conformance/') && file.endsWith('.suite.ts'))
   /** SQLite has every capability, so it runs every test that needs one. */

@@ -3,7 +3,7 @@
  * adjustable clock, restarts and child processes. Suites may distinguish stores only by capability flags.
  *
  * Tests must not rely on the completion order, fairness or exact start times of parallel workers. They assert lower
- * bounds and final states, and wait for events or conditions with a deadline.
+ * bounds and final states, and wait for events or conditions with the helpers in `support/event.ts`.
  */
 import type { Backend, BackendOptions } from '#dist/src/backends/backend.js'
 import type { Capabilities } from '#dist/src/backends/capabilities.js'

@@ -8,6 +8,7 @@ import { SDKS, toolCall, usingTools } from '../ai/sdks.ts'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchChromium } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 
 let browser: Browser
 
@@ -22,7 +23,7 @@ async function openDenial(note: string, options?: DashboardOptions) {
   const app = await chatApp(SDKS[0]).start(script, { refund }, { refund: { approver: 'server' } })
   await app.page.sendMessage({ text: 'Hi' })
   const waiting = async () => (await app.hf.list({ waitingFor: 'approval' })).jobs
-  await expect.poll(waiting, { timeout: 20_000 }).toMatchObject([{ label: 'Approval request for refund' }])
+  await expectEventually(waiting).toMatchObject([{ label: 'Approval request for refund' }])
   const page = await browser.newPage()
   onTestFinished(() => page.close())
   await page.goto(`${await serve(app.hf.dashboard(options))}/jobs/${(await waiting())[0]?.id}`)
@@ -38,7 +39,7 @@ test('shows the tool, the chat, the arguments and the user, and gives the model 
   await expectAccessible(page)
   await page.getByLabel('Reason for the model').fill('Too late')
   await page.getByRole('button', { name: 'Deny call' }).click()
-  await expect.poll(lastPrompt, { timeout: 20_000 }).toContain('Too late')
+  await expectEventually(lastPrompt).toContain('Too late')
   expect(refund.execute).not.toHaveBeenCalled()
 })
 

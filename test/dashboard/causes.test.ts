@@ -68,14 +68,10 @@ test('groups 2,000 dead letters with three errors into three causes that can fil
     return { ...protocol.dead(job), kind: 'dead', code: 'MAX_ATTEMPTS_EXCEEDED', crashes: 0, failure } as const
   })
   await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
-  const reply = await eventually(
-    async () => {
-      const causes = await ask<Causes>(source, 'GET causes')
-      return causes.isOver && causes
-    },
-    'the scan is complete',
-    25_000,
-  )
+  const reply = await eventually(async (see) => {
+    const causes = see(await ask<Causes>(source, 'GET causes'))
+    return causes.isOver && causes
+  }, 'the scan is complete')
   expect(reply.looked).toBe(2_000)
   expect(reply.causes.map(({ code, text, count, frame }) => [code, text, count, frame])).toEqual([
     ['ECONNREFUSED', 'smtp for user ‹n›', 1_000, null],

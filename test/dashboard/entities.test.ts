@@ -234,4 +234,4 @@ test('finds, shows, messages and deletes entities with hostile keys on accessibl
   await page.getByText('No state.').waitFor()
   expect(await hf.entity(cart, markup).state()).toBeUndefined()
   expect(errors).toEqual([])
-}, 60_000)
+})

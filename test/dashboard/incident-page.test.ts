@@ -8,6 +8,7 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { launchChromium } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import * as protocol from '../support/protocol.ts'
 import { silent } from '../support/silent.ts'
 
@@ -102,7 +103,7 @@ test('keeps a 2 s attempt visible next to a one-hour wait', async () => {
     expect(await widthOf('.wait')).toBeLessThanOrEqual((await widthOf('.run')) + 1)
   }
   await attempts.getByRole('button', { name: 'Show waits to scale' }).click()
-  await expect.poll(() => widthOf('.run'), { timeout: 10_000 }).toBeLessThan(10)
+  await expectEventually(() => widthOf('.run')).toBeLessThan(10)
 })
 
 test('on a phone, a double tap replays a dead letter once, and its 1 MiB input is not loaded', async () => {
@@ -139,7 +140,7 @@ test('stops polling while the tab is hidden and resumes when it is visible', asy
   await page.clock.fastForward(120_000)
   expect(await page.evaluate('requests')).toBe(0)
   await hide(false)
-  await expect.poll(() => page.evaluate('requests'), { timeout: 10_000 }).toBeGreaterThan(0)
+  await expectEventually(() => page.evaluate('requests')).toBeGreaterThan(0)
 })
 
 test('hides inputs and actions from read-only users, and rejects writes from another origin', async () => {

@@ -4,6 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { GraphNode, GroupMembers, JobGraph } from '#dist/src/dashboard/graph-api.js'
 import type { Job, JobOutput } from '#dist/src/dashboard/job-api.js'
 import { ask, type CallOptions, createFixture } from '../support/dashboard.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { runTalk, runVideo } from '../support/pipeline.ts'
 
 function setUp() {
@@ -188,7 +189,7 @@ describe('the graph of a job', () => {
     ])
   })
 
-  test('counts at most 12,000 sub-jobs, in a few reads that viewers share', { timeout: 60_000 }, async () => {
+  test('counts at most 12,000 sub-jobs, in a few reads that viewers share', async () => {
     const { hf, store, get, graph } = setUp()
     const [crawl, page] = [defineJob<null>('crawl'), defineJob<null>('page', { queue: 'pages' })]
     const fanOut = handle(crawl, (_input, ctx) =>
@@ -196,7 +197,9 @@ describe('the graph of a job', () => {
     )
     const worker = await hf.worker({ handlers: [fanOut] })
     const { id } = await hf.enqueue(crawl, null)
-    await expect.poll(async () => (await hf.get(id))?.state, { timeout: 50_000 }).toBe('scheduled')
+    await expectEventually(async () => (await hf.get(id))?.state, {
+      progress: async () => (await hf.stats()).total,
+    }).toBe('scheduled')
     await worker.stop()
     expect((await get<Job>('', id)).openCalls.toSorted()).toEqual(['10000', '2500'])
     vi.useFakeTimers({ toFake: ['Date'] })

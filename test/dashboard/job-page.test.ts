@@ -218,7 +218,7 @@ const violations = (rules: string): Promise<string[]> =>
   page.evaluate<string[]>(`axe.run(document, ${rules}).then(({ violations }) => violations
     .map(({ id, nodes }) => id + ' ' + nodes.map(({ target }) => target).join(', ')))`)
 
-test('every job screen fits a phone and passes accessibility checks in both themes', { timeout: 90_000 }, async () => {
+test('every job screen fits a phone and passes accessibility checks in both themes', async () => {
   await context.close()
   // The page's Content Security Policy would block the injected axe script.
   context = await browser.newContext({

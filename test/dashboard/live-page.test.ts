@@ -127,7 +127,7 @@ test('offers a working link or button for each blocker', async () => {
   )
   const head = await hf.enqueue(ship, { order: 1 })
   const parent = await hf.enqueue(hold, null, { queue: 'free', ...in5Min })
-  await eventually(async () => (await hf.stats()).counts.running >= 5, 'the slots are in use')
+  await eventually(async (see) => see((await hf.stats()).counts.running) >= 5, 'the slots are in use')
   const at = async (queue: string, options: EnqueueOptions = {}) => hf.enqueue(hold, null, { queue, ...options })
   const blocked: readonly [JobHandle<unknown>, RegExp, string][] = [
     [await at('nobody'), /No live worker serves/, 'View workers'],

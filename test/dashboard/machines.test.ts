@@ -22,6 +22,7 @@ import orderHandler, { MARKUP, order, tangle } from '../support/chart-machines.m
 import { launchChromium } from '../support/chromium.ts'
 import { FULL_ACCESS, serve } from '../support/dashboard.ts'
 import { eventually } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { silent } from '../support/silent.ts'
 
 let requests = 0
@@ -111,7 +112,7 @@ test('leads from the overview to the failed instances, and resumes them', async 
   charge.mockResolvedValue('paid')
   await run()
   expect((await hf.entities(failing, { status: 'done' })).keys).toEqual(['a', 'b'])
-}, 90_000)
+})
 
 test('names the dead letter of a timer for as long as the instance waits for it', async () => {
   const hf = await open()
@@ -182,12 +183,10 @@ test('picks the chart that fits an instance during a deployment, and reports a m
   expect(await api('order/entity?key=a')).toMatchObject({ mismatch: null, machine: { chart: { version: 1 } } })
   await old.stop()
   await api('order/send', { key: 'a', type: 'CANCEL', force: true })
-  await expect
-    .poll(() => api('order/entity?key=a'), { timeout: 10_000 })
-    .toMatchObject({
-      mismatch: expect.stringContaining("no state 'unpaid'"),
-      machine: { chart: { version: 2 }, events: null },
-    })
+  await expectEventually(() => api('order/entity?key=a')).toMatchObject({
+    mismatch: expect.stringContaining("no state 'unpaid'"),
+    machine: { chart: { version: 2 }, events: null },
+  })
 })
 
 test('warns about an oversized chart, and still gives the active states', async () => {
@@ -285,12 +284,12 @@ test('goes from a state to an instance, sends an event and follows the chart on 
   await page.setViewportSize({ width: 390, height: 800 })
   await page.goto(`${url}/entities/shop/order?state=order.unpaid`)
   const scrolls = () => page.getByRole('figure').evaluate((frame) => frame.scrollWidth > frame.clientWidth)
-  await expect.poll(scrolls, { timeout: 10_000 }).toBe(false)
+  await expectEventually(scrolls).toBe(false)
   await button('Zoom in').dblclick()
-  await expect.poll(scrolls, { timeout: 10_000 }).toBe(true)
+  await expectEventually(scrolls).toBe(true)
   await button('Send event to all…').click()
   await page.getByText('Found 20 active instances.').waitFor()
   await page.getByRole('dialog').getByRole('combobox').selectOption('CANCEL')
   await button('Send to all').click()
   await page.getByText('Event sent to 20 instances.').waitFor()
-}, 90_000)
+})

@@ -23,14 +23,10 @@ const operate = ({ source }: Fixture, body: object, params = {}): Promise<Operat
   })
 
 const finished = ({ source }: Fixture, { id }: { readonly id: string }): Promise<Operation> =>
-  eventually(
-    async () => {
-      const operation = await ask<Operation>(source, 'GET operations/:id', { params: { id } })
-      return !['waiting', 'running'].includes(operation.state) && operation
-    },
-    `operation ${id} ends`,
-    10_000,
-  )
+  eventually(async (see) => {
+    const operation = see(await ask<Operation>(source, 'GET operations/:id', { params: { id } }))
+    return !['waiting', 'running'].includes(operation.state) && operation
+  }, `operation ${id} ends`)
 
 async function deadLetters(
   { store }: Pick<Fixture, 'store'>,

@@ -84,7 +84,7 @@ test('connects every transition without crossing a label, a heading or an unrela
     (machine) => void expect([...faultsOf(rootOf(machine))]).toEqual([]),
   )
   fc.assert(property, { examples, numRuns: 200 })
-}, 60_000)
+})
 
 test('labels delays, guards, invocations and transitions of the root', () => {
   const labels = [order, tangle].flatMap(({ machine }) =>

@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, tes
 import { launchChromium } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
 import { gate } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { runFailedTrip } from '../support/saga.ts'
 import { silent } from '../support/silent.ts'
 import { stepped } from '../support/stepped.ts'
@@ -101,7 +102,7 @@ test('cancels only the jobs with the selected wait', async () => {
   await press('Cancel all')
   const operations = async () => (await hf.list({ state: 'completed', inputs: true })).jobs
   // An earlier release reads only `filter`, which must not match any job.
-  await expect.poll(operations, { timeout: 10_000 }).toMatchObject([{ input: { filter: { until: 0 } } }])
+  await expectEventually(operations).toMatchObject([{ input: { filter: { until: 0 } } }])
   expect(await Promise.all(ids.map(async (id) => (await hf.get(id))?.state))).toEqual(['cancelled', 'scheduled'])
 })
 

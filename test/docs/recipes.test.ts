@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { removeFolder, requirePosix } from '../support/platform.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
@@ -101,9 +102,7 @@ test('Node cluster: one scrape adds up process metrics and counts store metrics 
     }
   }
   // A worker updates its counters just after the store has the result.
-  await expect
-    .poll(scrape, { timeout: 15_000 })
-    .toEqual({ freeSlots: [8], attempts: [20], storedJobs: [20], storeUp: [1] })
+  await expectEventually(scrape).toEqual({ freeSlots: [8], attempts: [20], storedJobs: [20], storeUp: [1] })
 
   child.kill('SIGTERM')
   expect(await exit).toEqual([0, null])
@@ -129,7 +128,7 @@ test('autoscaling: a client without a worker exports the series of the KEDA quer
   async function scrape(): Promise<number[][]> {
     const exporter = await connect(url)
     onTestFinished(() => exporter.close())
-    await expect.poll(() => exporter.metrics(), { timeout: 15_000 }).toContain('\nholdfast_workers{')
+    await expectEventually(() => exporter.metrics()).toContain('\nholdfast_workers{')
     const metrics = await exporter.metrics()
     return selectors.map((selector) => selectValues(metrics, selector))
   }
@@ -142,5 +141,5 @@ test('autoscaling: a client without a worker exports the series of the KEDA quer
   await hf.enqueue('greet', {}, { delay: 1 })
   await hf.enqueue('greet', {}, { delay: '1h' })
   await hf.enqueue('greet', {}, { queue: 'other' })
-  await expect.poll(async () => (await scrape())[0], { timeout: 15_000 }).toEqual([2, 0])
+  await expectEventually(async () => (await scrape())[0]).toEqual([2, 0])
 })

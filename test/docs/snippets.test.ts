@@ -256,7 +256,7 @@ beforeAll(() => {
   // After a syntax error that only the compiler finds, it reports no type errors. No page may pass in that case.
   if (!problemsOf(PLANTED_PAGE).some((problem) => problem.includes('enqueu')))
     throw new Error(`The compiler did not check types:\n${problems.join('\n')}`)
-}, 120_000)
+})
 
 test('reports each planted mistake on its line, and nothing else', () => {
   const wrong = PLANTED.flatMap((text, index) =>

@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { requirePosix } from '../support/platform.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -50,8 +51,7 @@ test('the commands of the tutorial print what the page shows', async () => {
   let id = ''
   let worker: ChildProcess | undefined
   let workerOutput = ''
-  const workerPrints = (text: RegExp): Promise<void> =>
-    expect.poll(() => workerOutput, { timeout: 20_000 }).toMatch(text)
+  const workerPrints = (text: RegExp): Promise<void> => expectEventually(() => workerOutput).toMatch(text)
   onTestFinished(() => void worker?.kill('SIGKILL'))
 
   for (const { line, output } of commands()) {
@@ -73,4 +73,4 @@ test('the commands of the tutorial print what the page shows', async () => {
   await workerPrints(/sent a welcome email to grace@example\.org/)
   worker?.kill('SIGINT')
   expect(worker && (await once(worker, 'exit'))).toEqual([0, null])
-}, 60_000)
+})

@@ -96,24 +96,20 @@ it.each([
   ['SQLite', openSqlite],
   ['PostgreSQL', openPostgres],
   ['Redis', openRedis],
-])(
-  '%s holds every secret without encryption, and none with it',
-  async (_, open) => {
-    const store = await open()
-    const run = async (namespace: string, options: object) => {
-      const hf = await connect(store.url, { ...options, namespace, logger: silent, feed: { changes: 'all' } })
-      const secrets = await storeEveryKind(hf, store.transact ? store : null).finally(() => hf.close())
-      const dump = await store.dump()
-      return { secrets, found: secrets.filter((secret) => encodings(secret).some((text) => dump.includes(text))) }
-    }
-    try {
-      expect((await run('encrypted', keyed(1))).found).toEqual([])
-      const { secrets, found } = await run('plain', {})
-      expect(found).toEqual(secrets)
-      expect(secrets).toHaveLength(store.transact ? 30 : 26)
-    } finally {
-      await store.remove()
-    }
-  },
-  90_000,
-)
+])('%s holds every secret without encryption, and none with it', async (_, open) => {
+  const store = await open()
+  const run = async (namespace: string, options: object) => {
+    const hf = await connect(store.url, { ...options, namespace, logger: silent, feed: { changes: 'all' } })
+    const secrets = await storeEveryKind(hf, store.transact ? store : null).finally(() => hf.close())
+    const dump = await store.dump()
+    return { secrets, found: secrets.filter((secret) => encodings(secret).some((text) => dump.includes(text))) }
+  }
+  try {
+    expect((await run('encrypted', keyed(1))).found).toEqual([])
+    const { secrets, found } = await run('plain', {})
+    expect(found).toEqual(secrets)
+    expect(secrets).toHaveLength(store.transact ? 30 : 26)
+  } finally {
+    await store.remove()
+  }
+})

@@ -13,6 +13,7 @@ import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
 import { SourceQueue } from '#dist/src/importer/source-queue.js'
 import { MAIN, runInProcess, startCli, startNode, temporaryFolder } from '../support/cli.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
+import { eventually, retryUntil } from '../support/event.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { BullmqApp, isFullRun, range, summarize } from './bullmq-app.ts'
 
@@ -247,7 +248,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     const queue = app.queue(prefix, 'work')
     await queue.add('step', {})
     await app.worker(prefix, 'work').waitUntilReady()
-    await vi.waitUntil(async () => (await queue.getWorkers()).length > 0, { timeout: TIMEOUT_MS })
+    await eventually(async () => (await queue.getWorkers()).length > 0, 'the BullMQ worker')
     let screen = ''
     const terminal = { isTTY: true, write: (text: string) => (screen += text) }
     expect(await dispatch(command(), { env: {}, stdout: terminal, stderr: terminal })).toBe(0)
@@ -264,7 +265,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     // The rate limit stops the importer in the middle of its second page.
     await hf.setPolicy('work', { enqueueRate: { limit: 270, per: '30d' } })
     const { child, ended } = startCli(command('--move'), { cwd: app.folder })
-    await vi.waitUntil(async () => (await hf.stats('work')).counts.queued === 270, { timeout: TIMEOUT_MS })
+    await retryUntil(async (see) => see((await hf.stats('work')).counts.queued) === 270, 'the imported jobs')
     child.kill('SIGKILL')
     await ended
     await hf.setPolicy('work', { enqueueRate: null })
@@ -467,10 +468,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
       expect(delayed).toHaveLength(count / 10)
       for (const killAt of [25_000, 70_000]) {
         const { child, ended } = startCli(command(...flags), { cwd: app.folder })
-        await vi.waitUntil(async () => (await hf.stats('work')).counts.queued >= killAt, {
-          timeout: 200_000,
-          interval: 50,
-        })
+        await retryUntil(async (see) => see((await hf.stats('work')).counts.queued) >= killAt, 'the imported jobs')
         child.kill('SIGKILL')
         expect((await ended).signal).toBe('SIGKILL')
       }

@@ -43,4 +43,4 @@ test('imports from every node, and accepts the names in workers, the CLI and the
   expect(await (await get('jobs?queue={c}-mail')).json()).toMatchObject({ jobs: [{ id: job?.id }] })
   expect((await get('queues/{c}-mail')).status).toBe(200)
   expect((await get('queues/{a}')).ok).toBe(false)
-}, 120_000)
+})

@@ -5,6 +5,7 @@ import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
 import { runInProcess, temporaryFolder } from '../support/cli.ts'
+import { eventually } from '../support/event.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { BullmqApp, range, summarize } from './bullmq-app.ts'
 
@@ -26,7 +27,7 @@ describe.each(['5.7', '5.34', 5, 6] as const)('importing from BullMQ %s', (versi
 
   beforeAll(() => {
     app = BullmqApp.create(version, server, folder)
-  }, 60_000)
+  })
   beforeEach(async () => {
     await server.command('FLUSHALL')
     stores += 1
@@ -62,7 +63,7 @@ describe.each(['5.7', '5.34', 5, 6] as const)('importing from BullMQ %s', (versi
     await steps[0]?.changePriority({ priority: 3 })
     const child = { name: 'child', queueName: 'work' }
     await app.flows('bull').add({ name: 'parent', queueName: 'work', children: [child] })
-    await vi.waitUntil(async () => (await queue.getWorkers()).length > 0, { timeout: 30_000 })
+    await eventually(async () => (await queue.getWorkers()).length > 0, 'the BullMQ worker')
 
     const { skipped, warnings } = await runImport('--move', '--failed')
     expect(summarize([...skipped, ...warnings])).toEqual(['flow child 1', 'flow parent 1', 'liveWorkers null 1'])

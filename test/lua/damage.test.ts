@@ -204,7 +204,7 @@ describe('with records that are corrupt at one offset', () => {
     'queue_expire_deadlines',
     'queue_maintain',
   ] as const)('%s writes all or nothing for every offset', (name) => {
-    test.for(CORRUPTIONS)('with %s', { timeout: 60_000 }, async ([, insert, cut]) => {
+    test.for(CORRUPTIONS)('with %s', async ([, insert, cut]) => {
       for (const [role, at] of places) {
         await corrupt(role, at, insert, cut)
         const failure = await queue.run(name, callOf(name, tokens)).then(

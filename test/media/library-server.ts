@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { delimiter, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { type CliProcess, startNode } from '../support/cli.ts'
+import { retryUntil } from '../support/event.ts'
 import { findFfmpeg } from '../support/ffmpeg.ts'
-import { pollFor } from '../support/poll.ts'
 import { areGone, childrenOf } from '../support/process-tree.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
@@ -63,7 +63,7 @@ export async function prepareLibrary(project: string) {
       } catch {
         // The signal to the group has already ended it.
       }
-    await pollFor('the exit of all descendants', async () => (await areGone(descendants)) || undefined)
+    await retryUntil(async () => (await areGone(descendants)) || undefined, 'the exit of all descendants')
     return ended
   }
 

@@ -10,9 +10,9 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { startNode, temporaryFolder } from '../support/cli.ts'
+import { retryUntil } from '../support/event.ts'
 import { installExamples } from '../support/examples.ts'
 import { ffmpeg } from '../support/ffmpeg.ts'
-import { pollFor } from '../support/poll.ts'
 import { silent } from '../support/silent.ts'
 import { type Item, prepareLibrary, SERVER } from './library-server.ts'
 import { createPhoto, createVideo, expectTranscoded } from './samples.ts'
@@ -81,10 +81,11 @@ test('finishes 200 photos and 3 videos through a SIGKILL and a SIGTERM', async (
     await upload(page, [video])
     await cardOf(page, video).getByText(`Segment ${segment} of`).waitFor()
     const id = idOf(await library.items(), video)
-    await pollFor('the slow ffmpeg', async () => library.segmentsOf(id).includes(segment - 1) || undefined)
+    await retryUntil(() => library.segmentsOf(id).includes(segment - 1), 'the slow ffmpeg')
     await upload(page, batch)
-    await pollFor('a backlog of photos', async () =>
-      (await countPhotos('queued')) >= 10 && (await countPhotos('running')) > 0 ? true : undefined,
+    await retryUntil(
+      async () => ((await countPhotos('queued')) >= 10 && (await countPhotos('running')) > 0 ? true : undefined),
+      'a backlog of photos',
     )
     // The video holds two of the three CPUs.
     expect(await countPhotos('running')).toBeLessThanOrEqual(1)
@@ -195,7 +196,7 @@ test('handles unusual files on one core, and explains each failure', async () =>
   await expectAccessible(page)
   await cardOf(page, 'odd-size.webm').getByRole('link').click()
   await page.getByText('segment 3').first().waitFor()
-}, 200_000)
+})
 
 test('enqueues an upload that was stored just before a crash, and accepts it only once', async () => {
   const library = await prepareLibrary(project)
@@ -208,17 +209,17 @@ test('enqueues an upload that was stored just before a crash, and accepts it onl
   // The write lock blocks the enqueue.
   const database = new Database(join(library.data, 'jobs.db')).exec('BEGIN IMMEDIATE')
   const lost = expect(put()).rejects.toThrow()
-  await pollFor('the stored upload', async () => existsSync(library.pathOf(id)) || undefined)
+  await retryUntil(() => existsSync(library.pathOf(id)), 'the stored upload')
   await library.stop('SIGKILL')
   await lost
   database.close()
 
   await library.start()
-  await pollFor('the thumbnail', async () => (await library.items()).find(({ state }) => state === 'completed'))
+  await retryUntil(async () => (await library.items()).find(({ state }) => state === 'completed'), 'the thumbnail')
   const items = await library.items()
   expect((await put()).status).toBe(202)
   expect(await library.items()).toEqual(items)
-}, 100_000)
+})
 
 test('says how to install sharp and ffmpeg', async () => {
   installExamples(bareProject)

@@ -12,6 +12,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vit
 import { listProcesses } from '#dist/src/core/programs/process-table.js'
 import { nextEvent, rejection } from '../support/event.ts'
 import { installExamples } from '../support/examples.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { service } from '../support/servers/services.ts'
 import { silent } from '../support/silent.ts'
 import { createPhoto, createVideo, expectTranscoded } from './samples.ts'
@@ -137,7 +138,7 @@ describe('Python', () => {
     await started
     await hf.cancel(id)
     expect(await run({ data: Buffer.from([9]) })).toMatchObject({ brightness: 9 })
-    await expect.poll(() => listProcesses().some(({ pid }) => pid === first?.pid), { timeout: 10_000 }).toBe(false)
+    await expectEventually(() => listProcesses().some(({ pid }) => pid === first?.pid)).toBe(false)
   })
 
   it('rejects the worker if the model cannot be loaded, or Python is missing', async () => {

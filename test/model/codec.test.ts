@@ -64,7 +64,7 @@ describe('round trip', () => {
       }),
       { numRuns: 5_000 },
     )
-  }, 120_000)
+  })
 
   test('stores pure JSON as JSON text', () => {
     fc.assert(

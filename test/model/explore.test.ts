@@ -315,9 +315,6 @@ function cancelMove(next: spec.Spec, job: number, force: boolean): Move {
   }
 }
 
-/** The tests take six seconds on an idle machine. The timeout allows for a busy one. */
-const SLOW = 240_000
-
 function explore(bounds: Bounds): Exploration {
   const exploration = new Exploration(bounds)
   const started = performance.now()
@@ -327,32 +324,20 @@ function explore(bounds: Bounds): Exploration {
   return exploration
 }
 
-test(
-  'no stale write is accepted: one job, two claims, two messages in flight, all orders',
-  () => {
-    const { states, isCut } = explore({ jobs: 1, claimResults: 2, messages: 2, ticks: 4, states: 60_000 })
-    expect(isCut).toBe(false)
-    expect(states).toBeGreaterThan(40_000)
-  },
-  SLOW,
-)
+test('no stale write is accepted: one job, two claims, two messages in flight, all orders', () => {
+  const { states, isCut } = explore({ jobs: 1, claimResults: 2, messages: 2, ticks: 4, states: 60_000 })
+  expect(isCut).toBe(false)
+  expect(states).toBeGreaterThan(40_000)
+})
 
-test(
-  'no stale write is accepted: one job, three claims, one message in flight',
-  () => {
-    expect(explore({ jobs: 1, claimResults: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(
-      15_000,
-    )
-  },
-  SLOW,
-)
+test('no stale write is accepted: one job, three claims, one message in flight', () => {
+  expect(explore({ jobs: 1, claimResults: 3, messages: 1, ticks: 4, states: 15_000 }).states).toBeGreaterThanOrEqual(
+    15_000,
+  )
+})
 
-test(
-  'no stale write is accepted: two jobs, three claims, two messages in flight',
-  () => {
-    expect(explore({ jobs: 2, claimResults: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(
-      15_000,
-    )
-  },
-  SLOW,
-)
+test('no stale write is accepted: two jobs, three claims, two messages in flight', () => {
+  expect(explore({ jobs: 2, claimResults: 3, messages: 2, ticks: 3, states: 15_000 }).states).toBeGreaterThanOrEqual(
+    15_000,
+  )
+})

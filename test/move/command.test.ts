@@ -20,7 +20,7 @@ import { clientInternals } from '#dist/src/client/client-internals.js'
 import { lostCapabilities } from '#dist/src/move/checks.js'
 import { labelOf } from '#dist/src/move/mark.js'
 import { runInProcess, temporaryFolder } from '../support/cli.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { offerJob, withClient } from './clients.ts'
 import { moveWith } from './interrupt.mjs'
@@ -138,7 +138,7 @@ test('a dry run reports a live worker, a real run refuses, and neither closes a 
   const { from, to } = await storeWithTwoJobs()
   await withClient(from, async (hf) => {
     await hf.worker({ handlers: [plain], queues: ['other'] })
-    await pollFor('a heartbeat', async () => (await hf.workers())[0])
+    await retryUntil(async () => (await hf.workers())[0], 'a heartbeat')
     expect((await move(from, to, '--dry-run')).stdout).toMatch(/jobs +2 +\d+ B.*would be refused: worker/s)
     expect(await move(from, to)).toMatchObject(failure('stop all workers'))
     const weaker = {

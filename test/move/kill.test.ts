@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { CHAOS_STORES, clusterStore, type InspectedStore } from '../chaos/stores.ts'
 import { SeededRandom } from '../simulation/random.ts'
 import { runInProcess, startNode } from '../support/cli.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { seeds } from '../support/seeds.ts'
 import { offerJob, withClient } from './clients.ts'
 
@@ -24,7 +24,7 @@ const stores = new Map<string, InspectedStore>()
 beforeAll(async () => {
   const starts = { ...CHAOS_STORES, cluster: () => clusterStore({ appendOnly: true, appendFsync: 'always' }) }
   await Promise.all(Object.entries(starts).map(async ([name, start]) => stores.set(name, await start())))
-}, 120_000)
+})
 afterAll(() => Promise.all([...stores.values()].map((store) => store.stop())))
 
 async function interrupt(stall: object, server: InspectedStore['servers'][number] | undefined): Promise<void> {
@@ -42,7 +42,7 @@ async function interrupt(stall: object, server: InspectedStore['servers'][number
   await ended
   // A restarted node refuses commands for about two seconds.
   if (server !== undefined && 'command' in server && stores.get('cluster')?.servers.includes(server))
-    await pollFor('the Cluster', async () => String(await server.command('CLUSTER', 'INFO')).match('state:ok')?.[0])
+    await retryUntil(async () => String(await server.command('CLUSTER', 'INFO')).match('state:ok')?.[0], 'the Cluster')
 }
 
 async function offerEverywhere(hf: Holdfast): Promise<string[]> {
@@ -51,7 +51,7 @@ async function offerEverywhere(hf: Holdfast): Promise<string[]> {
 
 const cases = seeds(1).flatMap((seed) => PAIRS.map(([from, to], index) => ({ seed, from, to, index })))
 
-test.each(cases)('loses no job from $from to $to (seed $seed)', { timeout: 180_000 }, async (each) => {
+test.each(cases)('loses no job from $from to $to (seed $seed)', async (each) => {
   const random = new SeededRandom(each.seed * PAIRS.length + each.index)
   const below = (count: number) => Math.floor(random.next() * count)
   const [source, target] = [stores.get(each.from), stores.get(each.to)] as [InspectedStore, InspectedStore]
@@ -77,7 +77,7 @@ test.each(cases)('loses no job from $from to $to (seed $seed)', { timeout: 180_0
       const run = interrupt(stall, server).finally(() => {
         isRunning = false
       })
-      await Promise.all([run, pollFor('the end of the producer', produce)])
+      await Promise.all([run, retryUntil(produce, 'the end of the producer', { progress: () => accepted.length })])
       const bySource = await offerEverywhere(producer)
       // A target that the move has not touched is just an empty store.
       const byTarget = await onTarget(async (hf) => ((await hf.stats()).total === 0 ? [] : offerEverywhere(hf)))

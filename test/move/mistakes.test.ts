@@ -23,7 +23,7 @@ let postgres: PostgresServer
 let redis: RedisServer
 beforeAll(async () => {
   ;[postgres, redis] = await Promise.all([PostgresServer.start(), RedisServer.start()])
-}, 120_000)
+})
 afterAll(() => Promise.all([postgres.stop(), redis.stop()]))
 
 const inSchema = (schema: string) => `${postgres.url}?schema=${schema}`

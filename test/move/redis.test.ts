@@ -25,7 +25,7 @@ let server: RedisServer
 let cluster: RedisCluster
 beforeAll(async () => {
   ;[server, cluster] = await Promise.all([RedisServer.start(), RedisCluster.start({ replicas: 0 })])
-}, 120_000)
+})
 afterAll(() => Promise.all([server.stop(), cluster.stop()]))
 
 async function open(namespace: string, options = {}) {

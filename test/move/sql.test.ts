@@ -116,7 +116,7 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
       await side.reopen()
     }
     for (const { name } of tablesOf(dialect)) expect(await sql(`SELECT * FROM holdfast.${name}`), name).toEqual([])
-  }, 120_000)
+  })
 
   test('a closed namespace rejects the writes of connected clients, and affects no other namespace', async () => {
     const prepare = async ({ hf }: Awaited<ReturnType<typeof open>>) => [

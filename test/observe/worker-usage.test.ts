@@ -151,7 +151,7 @@ it('reports the memory, CPU and pools of real processes in the worker list, the 
   const worker = await hf.worker({ id: 'w', handlers, resources: { cpu: 3 } })
   await other.worker({ id: 'x', handlers: [handle(plain, () => {})] })
   const { id } = await hf.enqueue(big, 0)
-  await eventually(async () => (await hf.get(id))?.progress === 'ready', 'the handler')
+  await eventually(async (see) => see((await hf.get(id))?.progress) === 'ready', 'the handler')
   const seen = await eventually(async () => {
     await worker.resize({})
     return (await hf.workers()).find((each) => each.cpuCores !== undefined && (each.pools?.[0]?.memoryMb ?? 0) > 100)

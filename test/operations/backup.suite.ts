@@ -46,16 +46,14 @@ export function backupSuite(storeOf: () => BusyStore): void {
     })
     afterEach(async () => {
       if (backingUp !== undefined) backups.push(await backingUp)
-    }, SLOW_MS)
-    afterAll(() => storeOf().load.stop(), SLOW_MS)
+    })
+    afterAll(() => storeOf().load.stop())
 
     featureSuite(() => storeOf().url)
   })
 
   // Guarantees: A1.
-  test('every backup has the jobs that were unfinished at its snapshot, and they run', {
-    timeout: SLOW_MS,
-  }, async () => {
+  test('every backup has the jobs that were unfinished at its snapshot, and they run', async () => {
     expect(backups.length, 'backups taken during the feature suite').toBeGreaterThan(2)
     for (const backup of backups) await expectToRestore(backup)
   })

@@ -53,4 +53,4 @@ test('handles or rejects values with many elements, shared references or escapes
     'most text': 2 ** 24 - 2,
     'with payloadBytesMax': 2 ** 21,
   })
-}, 120_000)
+})

@@ -1,8 +1,7 @@
 /** Keeps a store busy, and records outside the store which jobs a backup must contain. */
 import { connect, type Holdfast } from 'holdfast'
 import { expect } from 'vitest'
-import { eventsOf, gate } from '../support/event.ts'
-import { pollFor } from '../support/poll.ts'
+import { eventsOf, gate, retryUntil } from '../support/event.ts'
 import { CLIENT_OPTIONS, delayed, failsOnce, ordered, plain, STUCK_KEY, startWorkers, workflow } from './jobs.ts'
 
 /** The ids of the jobs that a snapshot must contain. */
@@ -91,9 +90,9 @@ export class Load {
     )
     this.#suspended = slow.id
     this.#inOrder = stuck.map(({ id }) => id)
-    const subJob = await pollFor('the sub-job', async () => (await hf.list({ type: delayed.type })).jobs[0])
+    const subJob = await retryUntil(async () => (await hf.list({ type: delayed.type })).jobs[0], 'the sub-job')
     this.#accepted.push(...[slow, subJob, child, failed, ...stuck].map(({ id }) => id))
-    await pollFor('a job in each unfinished state', async () => {
+    await retryUntil(async () => {
       expect((await hf.stats()).counts).toMatchObject({
         scheduled: 2,
         waiting: 1,
@@ -102,7 +101,7 @@ export class Load {
         queued: 2,
       })
       return true
-    })
+    }, 'a job in each unfinished state')
   }
 
   async #runWave(): Promise<void> {

@@ -6,10 +6,12 @@ import { connect, handle } from 'holdfast'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { PostgresServer, type PostgresServerOptions } from '../support/servers/postgres-server.ts'
 import { Stage } from '../support/stage.ts'
-import { type Backup, backupSuite, expectToRestore, SLOW_MS } from './backup.suite.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
+import { type Backup, backupSuite, expectToRestore } from './backup.suite.ts'
 import { documentedIn } from './documented.ts'
 import { plain } from './jobs.ts'
 import { Load } from './load.ts'
@@ -19,7 +21,6 @@ import { expectJobsToRun } from './restored-jobs.ts'
 const DAY_MS = 86_400_000
 /** The replication timeouts use the wall clock, which the last test advances. */
 const SETTINGS = { wal_level: 'logical', wal_sender_timeout: 0, wal_receiver_timeout: 0 }
-const SLOW = { timeout: SLOW_MS }
 
 const documented = documentedIn('postgres.md')
 const stage = new Stage()
@@ -95,10 +96,12 @@ async function catchUp(replica: PostgresServer): Promise<void> {
   const arrived = `SELECT FROM marker WHERE id = $1
     AND NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate <> 'r')`
   const session = await replica.connect()
+  const progress = () => primary.query('SELECT replay_lsn FROM pg_stat_replication')
   try {
-    await expect
-      .poll(async () => (await session.query(arrived, [marker?.id])).rowCount, { timeout: 90_000, interval: 100 })
-      .toBe(1)
+    await expectEventually(async () => (await session.query(arrived, [marker?.id])).rowCount, {
+      progress,
+      idleMs: RECOVERY_MS,
+    }).toBe(1)
   } catch (cause) {
     throw new Error(`The replica did not catch up. Its log ends with:\n${(await replica.log()).slice(-2_000)}`, {
       cause,
@@ -125,17 +128,17 @@ beforeAll(async () => {
   standby = await start({ standbyOf: primary, settings: { [documented('hot_standby_feedback')]: 'on', fsync: 'off' } })
   const session = await beginTransaction(standby)
   report = { session, jobs: await digestOf(session, 'job') }
-}, SLOW_MS)
-afterAll(() => stage.clear(), SLOW_MS)
+})
+afterAll(() => stage.clear())
 
 backupSuite(() => ({ url: primary.url, load, backUp: async () => (await takeSnapshot())() }))
 
-test('a dump that locks the tables long after its snapshot still has all jobs', SLOW, async () => {
+test('a dump that locks the tables long after its snapshot still has all jobs', async () => {
   await expectToRestore(await dumpFirstSnapshot())
 })
 
 // Guarantees: A2.
-test('the standby catches up with the same rows, and does not cancel a long report', SLOW, async () => {
+test('the standby catches up with the same rows, and does not cancel a long report', async () => {
   await catchUp(standby)
   await expectSameRows(standby)
   expect(await digestOf(report.session, 'job')).toBe(report.jobs)
@@ -143,21 +146,21 @@ test('the standby catches up with the same rows, and does not cancel a long repo
 })
 
 // Guarantees: A2.
-test('the unfinished jobs run on the promoted standby', SLOW, async () => {
+test('the unfinished jobs run on the promoted standby', async () => {
   const { expected } = await load.snapshot(() => catchUp(standby))
   await standby.query('SELECT pg_promote(wait => false)')
-  await pollFor('the promotion', async () => (await standby.query('SELECT WHERE NOT pg_is_in_recovery()'))[0])
+  await retryUntil(async () => (await standby.query('SELECT WHERE NOT pg_is_in_recovery()'))[0], 'the promotion')
   await expectJobsToRun(standby.url, expected)
 })
 
 // Guarantees: A3.
-test('the subscriber catches up with the same rows', SLOW, async () => {
+test('the subscriber catches up with the same rows', async () => {
   await catchUp(subscriber)
   await expectSameRows(subscriber)
 })
 
 // Guarantees: A3.
-test('the subscriber keeps up when maintenance creates and drops archive partitions', SLOW, async () => {
+test('the subscriber keeps up when maintenance creates and drops archive partitions', async () => {
   const expiredDays = 'expiry_day BETWEEN 1 AND floor(extract(epoch FROM now()) / 86400) - 1'
   const hasExpiredJobs = async (server: PostgresServer): Promise<boolean> =>
     (await server.query(`SELECT FROM holdfast.archive WHERE ${expiredDays} LIMIT 1`)).length > 0
@@ -165,10 +168,10 @@ test('the subscriber keeps up when maintenance creates and drops archive partiti
   clock.advance(10 * DAY_MS)
   const hf = await connect(primary.url)
   try {
-    await pollFor('the removal of expired partitions', async () => {
+    await retryUntil(async () => {
       await hf.maintain()
       return (await hasExpiredJobs(primary)) ? undefined : true
-    })
+    }, 'the removal of expired partitions')
     await hf.enqueue(plain, 'later')
     expect(await hf.runUntilEmpty({ handlers: [handle(plain, (text) => text.length)] })).toBe(1)
   } finally {

@@ -2,10 +2,10 @@
 import { appendFile, copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import type { Stage } from '../support/stage.ts'
-import { type Backup, backupSuite, SLOW_MS } from './backup.suite.ts'
+import { type Backup, backupSuite } from './backup.suite.ts'
 import { documentedIn } from './documented.ts'
 import { Load } from './load.ts'
 
@@ -16,7 +16,7 @@ let load: Load
 beforeAll(async () => {
   source = await RedisServer.start({ appendOnly: true })
   load = await Load.start(source.url)
-}, SLOW_MS)
+})
 afterAll(() => source.stop())
 
 function send(server: RedisServer, command: string): Promise<unknown> {
@@ -26,10 +26,10 @@ function send(server: RedisServer, command: string): Promise<unknown> {
 
 /** Waits for the background process that writes a file, and expects it to succeed. */
 async function expectWritten(server: RedisServer, fields: { done: string; succeeded: string }): Promise<void> {
-  const info = await pollFor(documented(fields.done), async () => {
+  const info = await retryUntil(async () => {
     const text = String(await send(server, 'INFO persistence'))
     return text.includes(fields.done) ? text : undefined
-  })
+  }, documented(fields.done))
   expect(info).toContain(documented(fields.succeeded))
 }
 

@@ -2,11 +2,10 @@
 import { connect, type Holdfast, type JobRecord } from 'holdfast'
 import { expect } from 'vitest'
 import { eventsOf } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 import { CLIENT_OPTIONS, delayed, failsOnce, plain, startWorkers } from './jobs.ts'
 import type { ExpectedJobs } from './load.ts'
-
-/** The workers first have to wait until the leases and heartbeats of the source's workers have expired. */
-const WAIT = { timeout: 90_000, interval: 250 }
 
 async function listAll(hf: Holdfast): Promise<JobRecord[]> {
   const jobs: JobRecord[] = []
@@ -43,7 +42,7 @@ export async function expectJobsToRun(url: string, expected: ExpectedJobs): Prom
     const errors = workers.map((worker) => eventsOf(worker, 'error'))
     const remainingStates = async () =>
       Object.entries((await hf.stats()).counts).filter(([state, jobs]) => state !== 'completed' && jobs > 0)
-    await expect.poll(remainingStates, WAIT).toEqual([])
+    await expectEventually(remainingStates, { idleMs: RECOVERY_MS }).toEqual([])
 
     expect(missingFrom(handled, [...idsOf(unfinished), added.id]), 'never ran').toEqual([])
     expect(idsOf(stored).filter((id) => handled.includes(id))).toEqual(idsOf(unfinished))

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { beforeAll } from 'vitest'
 import { temporaryFolder } from '../support/cli.ts'
-import { type Backup, backupSuite, SLOW_MS } from './backup.suite.ts'
+import { type Backup, backupSuite } from './backup.suite.ts'
 import { documentedIn } from './documented.ts'
 import { Load } from './load.ts'
 
@@ -16,7 +16,7 @@ let load: Load
 
 beforeAll(async () => {
   load = await Load.start(url)
-}, SLOW_MS)
+})
 
 /** Jobs run during the copy, because the read transaction fixes the snapshot. */
 async function onlineBackup(database: Database.Database, copy: string): Promise<Backup['expected']> {

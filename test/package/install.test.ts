@@ -47,7 +47,7 @@ beforeAll(async () => {
   // Depending on its version, npm prints an array or an object with one entry per package.
   packed = Object.values(JSON.parse(stdout))[0] as Packed
   tarball = join(folder, packed.filename)
-}, 120_000)
+})
 
 const packedPaths = (pattern: RegExp): string[] =>
   packed.files.map(({ path }) => path).filter((path) => pattern.test(path))
@@ -104,7 +104,7 @@ describe.each(NODES)('installed by %s', (node) => {
   beforeAll(async () => {
     project = await install(node, OLD_COMPILER)
     buildDriver(project)
-  }, 120_000)
+  })
 
   it('runs the first example and the CLI', async () => {
     const options = { cwd: project, env: environment(node) }
@@ -141,7 +141,7 @@ describe.each(NODES)('installed by %s', (node) => {
     const demo = ['--no-install', 'holdfast', 'demo', 'node_modules/holdfast/examples/monitoring']
     const { stdout } = await run('npx', demo, { cwd: project, env: environment(node) })
     expect(stdout).toContain('2 of 2 files digested')
-  }, 90_000)
+  })
 
   it('serves the dashboard, exports each framework adapter, and runs a rehearsal', async () => {
     const names = ['express', 'fastify', 'hono', 'koa', 'nest', 'node']
@@ -189,7 +189,7 @@ describe.each(NODES)('installed by %s', (node) => {
       const { stdout } = await run(node, [file], { cwd: project, env: environment(node) })
       expect(stdout).toBe('6 200 true\n')
     }
-  }, 90_000)
+  })
 
   it('infers the types of an XState machine and runs it, in both module formats', async () => {
     const source = `import { connect } from 'holdfast'
@@ -212,7 +212,7 @@ describe.each(NODES)('installed by %s', (node) => {
     const compiled = await run(node, [OWN_COMPILER, ...flags, 'door.cts', 'door.mts'], options).catch((error) => error)
     expect(compiled.stdout).toBe('')
     for (const file of ['door.cjs', 'door.mjs']) expect((await run(node, [file], options)).stdout).toBe('shut\n')
-  }, 90_000)
+  })
 
   it('has its types and runs in a CommonJS project', async () => {
     const source = [
@@ -242,5 +242,5 @@ describe.each(NODES)('installed by %s', (node) => {
     const { stdout } = await run(node, [join('node10', 'app.js')], { cwd: project, env: environment(node) })
     expect(stdout).toBe('told\n')
     // The timeout allows for four compiler runs on a busy machine.
-  }, 90_000)
+  })
 })

@@ -18,7 +18,7 @@ import { freePort } from '../support/servers/free-port.ts'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-nest-'))
 // Removing tens of thousands of installed files can exceed the default timeout of a hook.
-afterAll(() => rmSync(folder, { recursive: true, force: true }), 300_000)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const project = join(folder, 'package/examples/nest')
 
 const inherited = Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_OPTIONS$|HOLDFAST_)/.test(name))
@@ -41,15 +41,11 @@ beforeAll(async () => {
 it.each([
   ['test', '1 passed'],
   ['test:e2e', '3 passed'],
-])(
-  'passes `npm run %s` with no flags, and Jest exits by itself',
-  async (script, summary) => {
-    const { stderr } = await run('npm', ['run', script], project)
-    expect(stderr).toMatch(new RegExp(`Tests: +${summary}`))
-    expect(stderr).not.toContain('did not exit')
-  },
-  180_000,
-)
+])('passes `npm run %s` with no flags, and Jest exits by itself', async (script, summary) => {
+  const { stderr } = await run('npm', ['run', script], project)
+  expect(stderr).toMatch(new RegExp(`Tests: +${summary}`))
+  expect(stderr).not.toContain('did not exit')
+})
 
 it('reports methods that do not fit their job definition, without `strict`', async () => {
   const lines = [
@@ -69,7 +65,7 @@ it('reports methods that do not fit their job definition, without `strict`', asy
   const compiling = run('npx', ['--no-install', 'tsc', '--noEmit', '--pretty', 'false'], project)
   const { stdout } = await compiling.catch((error: { stdout: string }) => error)
   expect(stdout.match(/^\S+\(\d+/gm), stdout).toEqual([6, 7, 8].map((line) => `src/mistakes.ts(${line}`))
-}, 120_000)
+})
 
 it('processes jobs, and finishes a running job on SIGTERM before its providers are destroyed', async () => {
   const port = await freePort()
@@ -97,4 +93,4 @@ it('processes jobs, and finishes a running job on SIGTERM before its providers a
   onTestFinished(() => hf.close())
   expect(await hf.get(id)).toMatchObject({ state: 'completed' })
   expect(await hf.attempts(id)).toHaveLength(1)
-}, 120_000)
+})

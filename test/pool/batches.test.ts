@@ -117,5 +117,4 @@ it.each([
       { ...failed('dlq', 'PANIC'), attempts: 3, input: { action: 'exit' } },
     ])
   },
-  60_000,
 )

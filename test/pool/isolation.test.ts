@@ -346,7 +346,7 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
     }
     expect(Math.max(...jobs.values())).toBe(3)
     expect(jobs.size).toBeGreaterThanOrEqual(4)
-    await eventually(() => pool.actor.size <= 2 + 1, 'the worn ones are gone')
+    await eventually((see) => see(pool.actor.size) <= 2 + 1, 'the worn ones are gone')
     expect(pool.idleCrashes).toEqual([])
   })
 
@@ -361,7 +361,7 @@ describe.each(KINDS)('the %ss of a pool', (isolation) => {
     for (let cycle = 0; cycle < 2; cycle += 1) {
       const burst = await Promise.all(Array.from({ length: 6 }, (_, value) => pool.act('echo', { value })))
       expect(burst.map(output)).toEqual([0, 1, 2, 3, 4, 5])
-      await eventually(() => pool.actor.size === 0, 'the pool is empty')
+      await eventually((see) => see(pool.actor.size) === 0, 'the pool is empty')
     }
     await pool.actor.stop()
   })

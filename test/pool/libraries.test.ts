@@ -26,7 +26,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
       run: async (): Promise<unknown> => (await hf.enqueue(job, { library })).result(),
       async cancel(next: 'waits' | 'hangs'): Promise<void> {
         const running = await hf.enqueue(job, { library, next })
-        await eventually(async () => (await hf.get(running.id))?.progress === 1, 'the job has started', 60_000)
+        await eventually(async () => (await hf.get(running.id))?.progress === 1, 'the job has started')
         await hf.cancel(running.id)
         expect((await rejection(running.result())).code).toBe('JOB_CANCELLED')
       },
@@ -62,7 +62,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
     await cancel('hangs')
     await eventually(() => areGone(browser), 'the browser is gone')
     expect(folders()).toEqual([unrelated])
-  }, 120_000)
+  })
 })
 
 it.each(['reported', 'found in its arguments'])(

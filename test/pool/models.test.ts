@@ -66,7 +66,7 @@ it('gives a model its turn although the loaded model always has jobs', async () 
   await waiting.result()
   await eventually(() => folder.loads.length === 4, 'the busy model returns')
   expect(folder.loads).toEqual(['faces', 'search', 'faces', 'search'])
-}, 60_000)
+})
 
 // Guarantees: W17.
 it('gives an inline handler the device between two models that always have jobs', async () => {
@@ -76,7 +76,8 @@ it('gives an inline handler the device between two models that always have jobs'
   const models = [faces, search].map((job) => folder.handler(job, ON_GPU))
   await hf.worker({ handlers: [...models, handle(report, () => folder.log.at(-1), ON_GPU)], resources: { gpu: ['0'] } })
   expect(await waiting.result()).toMatch(/^teardown/)
-}, 50_000)
+  expect((await hf.stats()).counts.queued).toBeGreaterThan(2_400)
+})
 
 it.each([
   [0, 1],

@@ -8,7 +8,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { connect, defineJob, type Holdfast, handle, inThread } from 'holdfast'
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 
 // Guarantees: F16.
 
@@ -55,7 +56,7 @@ it.each(['thread', 'process'] as const)(
     module.fail(1)
     const bad = await hf.enqueue(task, 'dies', { maxAttempts: 1 })
     const jobs = await hf.enqueueMany(Array.from({ length: 50 }, () => ({ job: task, input: 'fine' })))
-    await pollFor('all have ended', async () => ((await hf.stats()).counts.completed === 50 ? true : undefined))
+    await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 50, 'all have ended')
     for (const { id } of jobs) expect(await hf.get(id)).toMatchObject({ state: 'completed', attempts: 1 })
     expect(await hf.get(bad.id)).toMatchObject({ state: 'dlq', lastFailure: { code: 'PANIC' } })
     expect(module.left()).toBe(0)
@@ -72,17 +73,17 @@ it.each(['thread', 'process'] as const)(
     module.fail(1_000)
     await hf.enqueue(task, 'dies', { maxAttempts: 1 })
     const { id } = await hf.enqueue(task, 'fine')
-    const { problems } = await pollFor('health() reports the failure', async () => {
+    const { problems } = await retryUntil(async () => {
       const health = await hf.health()
       return health.problems.join().includes('are blocked:') ? health : undefined
-    })
+    }, 'health() reports the failure')
     expect(problems.join()).toContain("jobs of type 'task' are blocked: handler module")
     expect(problems.join()).toContain('a transient failure')
     await (await hf.enqueue(other, 'at once')).result()
     // Each time the backoff ends, the job is claimed and released again.
-    await expect.poll(() => hf.get(id), { timeout: 10_000 }).toMatchObject({ state: 'queued', attempts: 0 })
+    await expectEventually(() => hf.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
     module.fail(0)
-    await pollFor('it has run', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await retryUntil(async (see) => see((await hf.get(id))?.state) === 'completed', 'it has run')
     expect(await hf.get(id)).toMatchObject({ attempts: 1 })
     expect((await hf.health()).ok).toBe(true)
   },
@@ -97,7 +98,7 @@ it('keeps running a job type in one queue while its module for another queue can
   await hf.enqueue(task, 'dies', { maxAttempts: 1 })
   await hf.enqueue(task, 'fine')
   const isBlocked = async (): Promise<boolean> => (await hf.health()).problems.join().includes('are blocked:')
-  await pollFor('health() reports the failure', async () => (await isBlocked()) || undefined)
+  await retryUntil(async () => (await isBlocked()) || undefined, 'health() reports the failure')
   await (await hf.enqueue(elsewhere, 'fine')).result()
   expect(await isBlocked()).toBe(true)
 })

@@ -33,13 +33,13 @@ it('a preload runs in the application and its handlers, and nowhere else', async
   expect(results).toMatchObject(Array(3).fill({ hasAgent: true }))
   // The main thread is the fourth.
   expect(readFileSync(log, 'utf8')).toHaveLength(4)
-}, 90_000)
+})
 
 it('heap options override the heap flags of the process, which still apply to other threads', async () => {
   const pools = [{ maxHeapMb: 64 }, { maxHeapMb: 900 }, { maxYoungHeapMb: 24 }, {}]
   const results = await runIn('memory:', pools, '--max_old_space_size=500 --max-semi-space-size=4')
   expect(results).toMatchObject([64 + 12, 900 + 12, 500 + 24, 500 + 12, 500 + 12].map((heapMb) => ({ heapMb })))
-}, 90_000)
+})
 
 it("helpers drop preloads, but keep Yarn's resolver and a thread's network flags", async () => {
   const broken = preload('broken agent.cjs', 'throw new Error("the agent was loaded")')

@@ -38,7 +38,7 @@ describe.each(['thread', 'process'] as const)('in a %s', (isolation) => {
     it('arrives even if the handler blocks right after its report', async () => {
       const { services, seen } = recorder()
       const run = pool.run({ act: 'reportsAndBlocks' }, services)
-      await eventually(() => seen.progress.at(-1) === 50, 'the last report').finally(() => run.kill())
+      await eventually((see) => see(seen.progress.at(-1)) === 50, 'the last report').finally(() => run.kill())
       await run.outcome
     })
 

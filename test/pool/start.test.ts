@@ -84,7 +84,7 @@ describe.each(['thread', 'process'] as const)('the start of a %s', (kind) => {
       await run('exit').outcome
       rmSync(at('open'))
       const unwanted = run('unwanted')
-      await eventually(() => readFileSync(at('setups'), 'utf8') === '..', 'it loads again')
+      await eventually((see) => see(readFileSync(at('setups'), 'utf8')) === '..', 'it loads again')
       unwanted.abort({ code: 'JOB_CANCELLED', message: 'while it loads' })
       writeFileSync(at('open'), '')
       expect(failure(await unwanted.outcome)).toMatchObject({ kind: 'failed', code: 'JOB_CANCELLED' })

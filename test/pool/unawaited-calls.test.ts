@@ -6,13 +6,12 @@ async function resultsOf(isolation: string, heapMb: number, counts: Record<strin
   const env = { NODE_OPTIONS: `--max-old-space-size=${heapMb}`, HOLDFAST_LOG: 'silent' }
   const child = new Child('flood.mjs', [isolation, String(heapMb), JSON.stringify(counts)], env)
   onTestFinished(() => child.kill())
-  return JSON.parse((await child.line('results ', 100_000)).slice('results '.length))
+  return JSON.parse((await child.line('results ')).slice('results '.length))
 }
 
 const REFUSED = ['completed', 'CALLS_REFUSED']
-const timeout = 120_000
 
-test('an inline handler', { timeout }, async () => {
+test('an inline handler', async () => {
   const counts = { emit: 3_000_000, step: 500_000, enqueue: 500_000, publish: 500_000 }
   expect(await resultsOf('inline', 128, counts)).toEqual({
     emit: ['dlq', 'BAD_EMIT'],
@@ -22,7 +21,7 @@ test('an inline handler', { timeout }, async () => {
   })
 })
 
-test('a handler in a process', { timeout }, async () => {
+test('a handler in a process', async () => {
   expect(await resultsOf('process', 48, { log: 200_000, parents: 200_000 })).toEqual({
     log: ['completed', 199_999],
     parents: REFUSED,

@@ -31,13 +31,16 @@ it.each([
   const handlers = [inThread(task, BLOCKS, options)]
   await hf.worker({ handlers, concurrency, lease: LEASE_MS })
   stage.defer(() => writeFileSync(input.release, ''))
-  await eventually(() => runs().length === count, 'all jobs have started')
+  await eventually((see) => see(runs().length) === count, 'all jobs have started')
 
   // This worker would recover and run any job whose lease expired.
   await other.worker({ handlers, concurrency: 1, poll: 50, reap: 50 })
   const outlived = `SELECT FROM holdfast.jobs
     WHERE state = 'running' AND started_at < now() - interval '${LEASE_MS + 300} ms' AND lease_expires_at > now()`
-  await eventually(async () => (await store.server.query(outlived)).length === count, 'the first leases have ended')
+  await eventually(
+    async (see) => see((await store.server.query(outlived)).length) === count,
+    'the first leases have ended',
+  )
 
   writeFileSync(input.release, '')
   await Promise.all(jobs.map((job) => job.result()))

@@ -5,9 +5,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { channelOf, markOf } from '#dist/src/backends/postgres/notify/channel.js'
 import { systemClock, systemTimers, type Timers } from '#dist/src/core/clock.js'
 import { SeededRandom } from '../simulation/random.ts'
-import { eventsOf, rejection } from '../support/event.ts'
+import { eventsOf, rejection, retryUntil } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
-import { pollFor } from '../support/poll.ts'
 import { claimOne, history, put, release, sendAck } from '../support/protocol.ts'
 import { seed } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
@@ -33,7 +32,7 @@ afterEach(() => stage.clear())
 
 const query = <Row>(text: string): Promise<Row[]> => server.query<Row>(text, [], { database })
 const done = (hf: Holdfast, count: number): Promise<true> =>
-  pollFor('all jobs are completed', async () => (await hf.stats()).counts.completed === count || undefined)
+  retryUntil(async (see) => see((await hf.stats()).counts.completed) === count, 'all jobs are completed')
 
 // Guarantees: P7.
 describe('concurrent first starts', () => {
@@ -43,7 +42,7 @@ describe('concurrent first starts', () => {
       'SELECT version, count(*)::integer AS times FROM holdfast.migration GROUP BY 1',
     )
     expect(applied.every(({ times }) => times === 1)).toBe(true)
-  }, 60_000)
+  })
 })
 
 it('trims and counts thousands of attempts stored by an earlier release when the next attempt ends', async () => {
@@ -115,7 +114,7 @@ describe('a running worker when a newer release migrates', () => {
     }
     expect(await rejection(hf.maintain())).toMatchObject(refusal)
     expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
-    await pollFor('the worker reports the error', async () => errors.length > 0 || undefined)
+    await retryUntil(() => errors.length > 0, 'the worker reports the error')
     expect(errors[0]).toMatchObject(refusal)
     const before = (await query('SELECT xmin::text, id FROM holdfast.job')).length
     expect(await rejection(stage.client(url))).toMatchObject(refusal)
@@ -139,16 +138,16 @@ describe('the LISTEN connection', () => {
       ran.add(jobId)
     })
     await hf.worker({ handlers: [handler], poll: 300 })
-    await pollFor('it listens', async () => (await listeners()) === 1 || undefined)
+    await retryUntil(async () => (await listeners()) === 1, 'it listens')
     proxy.set('refuse')
     proxy.reset()
-    await pollFor('the listener is gone', async () => (await listeners()) === 0 || undefined)
+    await retryUntil(async (see) => see(await listeners()) === 0, 'the listener is gone')
     const { id } = await other.enqueue(task, 1)
-    await pollFor('the poll has found it', async () => ran.has(id) || undefined)
+    await retryUntil(() => ran.has(id), 'the poll has found it')
     proxy.set('pass')
-    await pollFor('it listens again', async () => (await listeners()) === 1 || undefined)
+    await retryUntil(async () => (await listeners()) === 1, 'it listens again')
     const late = await other.enqueue(task, 2)
-    await pollFor('it ran', async () => ran.has(late.id) || undefined)
+    await retryUntil(() => ran.has(late.id), 'it ran')
   })
 })
 
@@ -195,7 +194,7 @@ describe('maintenance, operators and workers on the same rows', () => {
       }),
     ]
     try {
-      await pollFor('enough rounds', async () => rounds >= 30 || undefined)
+      await retryUntil((see) => see(rounds) >= 30, 'enough rounds')
     } finally {
       isOver = true
       await Promise.all(tasks)
@@ -207,12 +206,12 @@ describe('maintenance, operators and workers on the same rows', () => {
     )
     console.info(`${ids.length} enqueued, ${deadlocks} deadlocks, ${details?.repeats} repeats`)
     expect(details?.repeats).toBeTypeOf('number')
-    await pollFor('all jobs are finished', async () => {
+    await retryUntil(async (see) => {
       const { counts } = await hf.stats()
-      return counts.queued + counts.running + counts.scheduled + counts.retry_wait === 0 || undefined
-    })
+      return see(counts.queued + counts.running + counts.scheduled + counts.retry_wait) === 0
+    }, 'all jobs are finished')
     expect(await miscountsOf()).toEqual([])
-  }, 60_000)
+  })
 })
 
 /** Ignores errors for a job that was deleted meanwhile, or that cannot be replayed from its current state. */
@@ -234,14 +233,14 @@ describe('notifications', () => {
     subscriber.on('notification', ({ payload = '' }) => heard.push(payload))
     await subscriber.query(`LISTEN "${channelOf('holdfast', stage.namespace)}"`)
     await hf.enqueue(task, 'x'.repeat(1_000_000), { queue })
-    await pollFor('a hint', async () => heard.length > 0 || undefined)
+    await retryUntil(() => heard.length > 0, 'a hint')
     expect(heard.length).toBe(1)
     await hf.enqueueMany(Array.from({ length: 5_000 }, (_, input) => ({ job: task, input, options: { queue } })))
     await subscriber.query('SELECT 1')
     // At most one notification per call of 1,000 jobs.
     expect(heard.length).toBeLessThanOrEqual(1 + 5)
     expect(Math.max(...heard.map((payload) => payload.length))).toBeLessThan(200)
-  }, 60_000)
+  })
 
   it('do not wait for their interval if the enqueue follows a quiet period', async () => {
     let now = 0
@@ -260,7 +259,7 @@ describe('notifications', () => {
     await put(backend, { queue: 'b' })
     now += 2
     await put(backend, { queue: 'c' })
-    await pollFor('two notifications', async () => heard.length >= 2 || undefined)
+    await retryUntil((see) => see(heard.length) >= 2, 'two notifications')
     expect(heard).toEqual([markOf('a'), `${markOf('b')},${markOf('c')}`])
   })
 })
@@ -272,12 +271,12 @@ describe('many idle queues and slots', () => {
     const queues = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
     const first = proxy.counters.requests
     await hf.worker({ handlers: [handle(task, () => 1)], queues, concurrency: 400 })
-    await pollFor('the first heartbeat', async () => proxy.counters.requests - first >= 4 || undefined)
+    await retryUntil((see) => see(proxy.counters.requests - first) >= 4, 'the first heartbeat')
     const startedAt = performance.now()
     const before = proxy.counters.requests
-    await pollFor('ten queries', async () => proxy.counters.requests - before >= 10 || undefined)
+    await retryUntil((see) => see(proxy.counters.requests - before) >= 10, 'ten queries')
     expect(performance.now() - startedAt).toBeGreaterThan(2_000)
-  }, 30_000)
+  })
 })
 
 describe('notify=off', () => {
@@ -296,7 +295,7 @@ describe('notify=off', () => {
     expect(heard).toEqual([])
     const loud = await stage.client(url)
     await loud.enqueue(task, 'and the others do')
-    await pollFor('a hint', async () => heard.length > 0 || undefined)
+    await retryUntil(() => heard.length > 0, 'a hint')
   })
 })
 
@@ -329,5 +328,5 @@ describe('retention', () => {
     expect(Math.max(...pruned)).toBe(3_000)
     expect(pruned.reduce((sum, each) => sum + each, 0)).toBe(10_000)
     expect(await miscountsOf()).toEqual([])
-  }, 60_000)
+  })
 })

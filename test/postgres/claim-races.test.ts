@@ -71,4 +71,4 @@ it(`leases each attempt once with 16 workers, and causes no deadlock (seed ${see
   expect(completed.sort()).toEqual(ids)
   expect(await store.server.query("SELECT FROM holdfast.job WHERE state = 'running'")).toHaveLength(0)
   expect(await store.server.log()).not.toContain('deadlock detected')
-}, 120_000)
+})

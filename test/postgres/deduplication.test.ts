@@ -218,7 +218,7 @@ it('runs the last input of every key without overlaps or deadlocks while batches
     for (let round = 1; round <= 15; round += 1)
       await Promise.all(backends.map((from, index) => send(from, round, index === 1 ? keys.toReversed() : keys)))
     // No maintenance runs here: the enqueues and acks must release every follow-up themselves.
-    await eventually(async () => (await rowsIn('deduplication')) === 0, 'every key is free')
+    await eventually(async (see) => see(await rowsIn('deduplication')) === 0, 'every key is free')
   }
   try {
     await Promise.all([...backends.map(work), produce().finally(() => (isDone = true))])

@@ -5,9 +5,8 @@ import { randomBytes } from 'node:crypto'
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { FullDisk } from '../support/disk/full-disk.ts'
-import { eventsOf, gate, rejection } from '../support/event.ts'
+import { eventsOf, gate, rejection, retryUntil } from '../support/event.ts'
 import { healthNaming } from '../support/health.ts'
-import { pollFor } from '../support/poll.ts'
 import { miscounts } from './dump.ts'
 import { PostgresStage } from './stage.ts'
 
@@ -40,17 +39,21 @@ it('when tables cannot grow, enqueues fail as notDone, acks are retried, and wor
   const held = await Promise.all(Array.from({ length: 4 }, () => hf.enqueue(task, 'small')))
   const worker = await hf.worker({ handlers: [handler], ...QUICK, concurrency: 4, prefetch: 0 })
   const lost = eventsOf(worker, 'lost')
-  await pollFor('all run', async () => (ran.length === 4 ? true : undefined))
+  await retryUntil((see) => see(ran.length) === 4, 'all run')
   await disk.fill()
   const accepted: string[] = []
-  const refused = await pollFor('an enqueue is refused', async () => {
-    try {
-      accepted.push((await hf.enqueue(task, payload())).id)
-      return undefined
-    } catch (error) {
-      return error as Error
-    }
-  })
+  const refused = await retryUntil(
+    async () => {
+      try {
+        accepted.push((await hf.enqueue(task, payload())).id)
+        return undefined
+      } catch (error) {
+        return error as Error
+      }
+    },
+    'an enqueue is refused',
+    { progress: () => accepted.length },
+  )
   expect(refused).toMatchObject({
     code: 'STORE_FULL',
     retryable: true,
@@ -59,20 +62,20 @@ it('when tables cannot grow, enqueues fail as notDone, acks are retried, and wor
   await healthNaming(hf, /^store_full: .*no disk space left/)
   const failed = eventsOf(worker, 'error')
   release.open()
-  await pollFor('an ack is rejected', async () => (failed.length > 0 ? true : undefined))
+  await retryUntil(() => failed.length > 0, 'an ack is rejected')
   expect((await hf.stats()).counts.completed).toBeLessThan(4)
   await disk.free()
-  await pollFor('all jobs are completed', async () => {
+  await retryUntil(async (see) => {
     const { counts, total } = await hf.stats()
-    return counts.completed === total ? true : undefined
-  })
+    return see(counts.completed) === total
+  }, 'all jobs are completed')
   expect((await hf.stats()).total).toBe(held.length + accepted.length)
   expect(new Set(ran).size).toBe(ran.length)
   expect(lost).toEqual([])
   expect(await miscounts(server)).toEqual([])
   const late = await hf.enqueue(task, payload())
-  await pollFor('a new one runs', async () => ((await hf.get(late.id))?.state === 'completed' ? true : undefined))
-}, 60_000)
+  await retryUntil(async (see) => see((await hf.get(late.id))?.state) === 'completed', 'a new one runs')
+})
 
 it('when the WAL cannot grow, the server stops, and every accepted job completes after its restart', async () => {
   const { disk, server, hf } = await onFullDisk()
@@ -85,28 +88,32 @@ it('when the WAL cannot grow, the server stops, and every accepted job completes
   })
   await hf.worker({ handlers: [handler], ...QUICK })
   await disk.fill()
-  const refused = await pollFor('an enqueue is refused', async () => {
-    await server.query('SELECT pg_switch_wal()').catch(() => {})
-    return hf.enqueue(task, 'too late').then(
-      ({ id }) => {
-        accepted.push(id)
-        return undefined
-      },
-      (error: unknown) => error as Error,
-    )
-  })
+  const refused = await retryUntil(
+    async () => {
+      await server.query('SELECT pg_switch_wal()').catch(() => {})
+      return hf.enqueue(task, 'too late').then(
+        ({ id }) => {
+          accepted.push(id)
+          return undefined
+        },
+        (error: unknown) => error as Error,
+      )
+    },
+    'an enqueue is refused',
+    { progress: () => accepted.length },
+  )
   expect(refused).toMatchObject({ retryable: true })
-  await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
-  await pollFor('the server has ended', async () => (server.pid === null ? true : undefined))
+  await retryUntil(async () => ((await hf.health()).ok ? undefined : true), 'health() reports the failure')
+  await retryUntil(() => server.pid === null, 'the server has ended')
   expect(await rejection(hf.stats())).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true })
   await disk.free()
   await server.restart()
-  await pollFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
+  await retryUntil(() => hf.resume('default').then(() => true as const), 'the queue is resumed')
   for (const id of accepted)
-    await pollFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await retryUntil(async (see) => see((await hf.get(id))?.state) === 'completed', 'it is done')
   expect(new Set(ran).size).toBe(ran.length)
   expect(await miscounts(server)).toEqual([])
-}, 60_000)
+})
 
 it('when a stream cannot grow, a rejected event uses no offset, and stored events stay readable', async () => {
   const { disk, hf } = await onFullDisk()
@@ -115,11 +122,13 @@ it('when a stream cannot grow, a rejected event uses no offset, and stored event
   const publish = async () => void offsets.push((await stream.publish('noted', payload())).offset)
   await publish()
   await disk.fill()
-  const refused = await pollFor('an event is refused', () => publish().catch((error: unknown) => error))
+  const refused = await retryUntil(() => publish().catch((error: unknown) => error), 'an event is refused', {
+    progress: () => offsets.length,
+  })
   expect(refused).toMatchObject({ code: 'STORE_FULL', details: { outcome: 'notDone' } })
   expect(await stream.read({ limit: 1 })).toHaveLength(1)
   await disk.free()
   await publish()
   expect(offsets).toEqual(offsets.map((_, index) => index + 1))
   expect((await stream.read({ limit: 1_000 })).map(({ offset }) => offset)).toEqual(offsets)
-}, 60_000)
+})

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { definition } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
@@ -45,9 +45,9 @@ export class FreshStore {
   }
 
   async untilWaiting(sessions: number): Promise<void> {
-    await pollFor(
-      `${sessions} sessions wait for a lock`,
+    await retryUntil(
       async () => (await this.server.query('SELECT FROM pg_locks WHERE NOT granted'))[sessions - 1],
+      `${sessions} sessions wait for a lock`,
     )
   }
 }

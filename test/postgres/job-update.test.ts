@@ -20,10 +20,10 @@ afterAll(async () => {
 })
 
 const waiting = (count: number) =>
-  eventually(async () => {
+  eventually(async (see) => {
     // Inside a transaction, this view omits the sessions that connected after its first read.
     const rows = await server.query("SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
-    return rows.length === count
+    return see(rows.length) === count
   }, `${count} wait for the job`)
 
 it.each([true, false])(

@@ -10,9 +10,10 @@ import { pino } from 'pino'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { targetOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
 import { loadedByIdleWorker } from '../support/loaded-packages.ts'
-import { pollFor } from '../support/poll.ts'
 import { FullPooler } from '../support/servers/full-pooler.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { silent } from '../support/silent.ts'
@@ -49,8 +50,6 @@ function stage(): KeeperStage {
 }
 
 const OWN = "FROM pg_stat_activity WHERE application_name = 'holdfast leases'"
-/** The server lists a closed connection until its process has exited, and LISTEN connects in the background. */
-const WAIT = { timeout: 5_000, interval: 25 }
 
 it('replaces a terminated thread, and renews on the main loop meanwhile', async () => {
   await threadDies(stage())
@@ -69,7 +68,7 @@ it('the thread has one connection, and none once the client is closed', async ()
   expect(await server.query(`SELECT pid ${OWN}`)).toHaveLength(1)
   child.send('stop')
   expect(await child.line('threads')).toBe('threads 0')
-  await expect.poll(() => server.query(`SELECT pid ${OWN}`), WAIT).toEqual([])
+  await expectEventually(() => server.query(`SELECT pid ${OWN}`)).toEqual([])
 })
 
 it('both the store and the thread retry connecting while a pooler is full', async () => {
@@ -115,13 +114,13 @@ it('all namespaces on one pool share one thread, one lease connection and one LI
   for (const hf of clients) expect(await keeperOf(hf)).toEqual(['thread', 'thread'])
   const count = async (name: string) =>
     (await server.query(`SELECT pid FROM pg_stat_activity WHERE application_name = '${name}'`)).length
-  await expect.poll(async () => [await count('holdfast leases'), await count('shared')], WAIT).toEqual([1, 3])
+  await expectEventually(async () => [await count('holdfast leases'), await count('shared')]).toEqual([1, 3])
   expect(pool.listenerCount('error')).toBe(1)
   for (const hf of clients.splice(1)) await hf.close()
   expect([await count('holdfast leases'), await keeperOf(clients[0] as Holdfast)]).toEqual([1, ['thread', 'thread']])
   await clients[0]?.close()
-  await pollFor('nothing is left', async () => (await count('holdfast leases')) === 0 || undefined)
-  await expect.poll(async () => (await count('shared')) - pool.totalCount, WAIT).toBe(0)
+  await retryUntil(async (see) => see(await count('holdfast leases')) === 0, 'nothing is left')
+  await expectEventually(async () => (await count('shared')) - pool.totalCount).toBe(0)
   expect(pool.listenerCount('error')).toBe(0)
 })
 

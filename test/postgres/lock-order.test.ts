@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, LeaseRef } from '#dist/src/backends/protocol/index.js'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { ACKS, claim, claimOf, complete, definition } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { openBackend } from './support.ts'
@@ -57,7 +57,10 @@ it.each<readonly [string, Send, string]>([
     // One stale token checks that each result is reported for the right lease after sorting.
     const sent = [...leases].reverse().map((lease, at) => (at === 1 ? { ...lease, token: `${lease.token}0` } : lease))
     const results = send(backend, sent)
-    await pollFor('the statement waits', async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted'))[0])
+    await retryUntil(
+      async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted'))[0],
+      'the statement waits',
+    )
     const free = await other.query('SELECT FROM holdfast.job WHERE id = ANY ($1) FOR UPDATE SKIP LOCKED', [later])
     await other.query('COMMIT')
 

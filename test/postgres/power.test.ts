@@ -2,7 +2,7 @@
 import { type Capabilities, connect } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { type Acknowledged, acknowledgedBy, missing } from '../support/power/acknowledged.ts'
 import { type Loss, PowerCut } from '../support/power/power-cut.ts'
 import type { Settings } from '../support/servers/postgres-cluster.ts'
@@ -38,10 +38,10 @@ async function cutUnderLoad(settings: Settings, loss: Loss, seed: number): Promi
   power.checkpoint()
   const children = ['A', 'B'].map((name) => new Child('settler.mjs', [server.url, 'power', name]))
   closers.push(() => Promise.all(children.map((child) => child.kill())))
-  await pollFor('enough jobs are acknowledged', async () => {
+  await retryUntil(async (see) => {
     const { settled } = acknowledgedBy(children)
-    return settled.size >= 100 ? true : undefined
-  })
+    return see(settled.size) >= 100
+  }, 'enough jobs are acknowledged')
   await server.kill()
   await Promise.all(children.map((child) => child.kill()))
   await power.cut(server.folder, loss, seed)
@@ -62,17 +62,13 @@ describe('a power failure', () => {
   it.each([
     ['all', 1],
     ['scattered', 3],
-  ] as const)(
-    'loses no acknowledged write (unsynced data lost: %s)',
-    async (loss, seed) => {
-      const after = await cutUnderLoad({}, loss, seed)
-      expect(after.missing).toEqual([])
-      expect(after.miscounts).toEqual([])
-      expect(after.granted.size).toBeGreaterThan(100)
-      expect([after.durability, after.warnings]).toEqual(['power', []])
-    },
-    90_000,
-  )
+  ] as const)('loses no acknowledged write (unsynced data lost: %s)', async (loss, seed) => {
+    const after = await cutUnderLoad({}, loss, seed)
+    expect(after.missing).toEqual([])
+    expect(after.miscounts).toEqual([])
+    expect(after.granted.size).toBeGreaterThan(100)
+    expect([after.durability, after.warnings]).toEqual(['power', []])
+  })
 
   it('loses some writes with synchronous_commit off, which the store has warned about', async () => {
     const after = await cutUnderLoad({ synchronous_commit: 'off', wal_writer_delay: '10s' }, 'all', 1)
@@ -80,5 +76,5 @@ describe('a power failure', () => {
     // The surviving data is still consistent.
     expect(after.miscounts).toEqual([])
     expect([after.durability, after.warnings]).toEqual(['everysec', ['ASYNCHRONOUS_COMMIT']])
-  }, 90_000)
+  })
 })

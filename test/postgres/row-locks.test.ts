@@ -7,8 +7,8 @@ import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vit
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, ClaimedJob, LeaseRef } from '#dist/src/backends/protocol/index.js'
 import { readBlockedJobs } from '#dist/src/findings/blocked-jobs.js'
+import { retryUntil } from '../support/event.ts'
 import { QUEUE, setPolicy } from '../support/keys.ts'
-import { pollFor } from '../support/poll.ts'
 import { ACKS, claim, claimOf, claimResultOf, definition, put, requeue } from '../support/protocol.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { captureWarnings } from '../support/warnings.ts'
@@ -71,11 +71,11 @@ const reap: Send = async (leases) =>
 async function untilAvailable(send: Send, leases: readonly LeaseRef[], lockedCount: number): Promise<string[]> {
   const results = new Map(leases.map((lease) => [lease, 'unavailable']))
   const skipped = () => leases.filter((lease) => results.get(lease) === 'unavailable')
-  return pollFor('the free jobs are written', async () => {
+  return retryUntil(async () => {
     const sent = skipped()
     for (const [index, result] of (await send(sent)).entries()) results.set(sent[index] as LeaseRef, result)
     return skipped().length <= lockedCount ? [...results.values()] : undefined
-  })
+  }, 'the free jobs are written')
 }
 
 it.each<readonly [string, Send, string]>([
@@ -150,7 +150,7 @@ it('releases the other deferred sequences while one is locked', async () => {
   await hf.enqueueTx(tx, 'task', 2, { sequence: 'locked' })
   const { id } = await hf.enqueueTx(tx, 'task', 3, { sequence: 'free' })
   await tx.query("COMMIT; BEGIN; SELECT FROM holdfast.sequence WHERE key = 'locked' FOR UPDATE")
-  expect(await pollFor('the free job', async () => (await claim(backend))[0])).toMatchObject({ id })
+  expect(await retryUntil(async () => (await claim(backend))[0], 'the free job')).toMatchObject({ id })
 })
 
 it.each([{ idempotencyKey: 'once' }, { unique: 'once' }])(
@@ -186,7 +186,7 @@ it('resumes the other callers of sub-jobs while one is locked', async () => {
   const part = defineJob<number, number>('part', { queue: 'parts' })
   const [held, free] = [await hf.enqueue(caller, 1), await hf.enqueue(caller, 2)]
   await hf.worker({ reap: 200, handlers: [handle(caller, (n, ctx) => ctx.invoke('part', part, n))] })
-  await pollFor('both are suspended', async () => (await hf.stats()).counts.scheduled === 2 || undefined)
+  await retryUntil(async (see) => see((await hf.stats()).counts.scheduled) === 2, 'both are suspended')
   await lock([held])
   await hf.worker({ handlers: [handle(part, (n) => n)] })
   expect(await free.result()).toBe(2)
@@ -203,7 +203,7 @@ it.each([true, false])('explain names the session that has locked a job (certain
   if (!isCertain) await tx.query('RELEASE nested')
   const { pid } = (await tx.query('SELECT pg_backend_pid() AS pid')).rows[0]
   const lockOf = async (id: string) => (await hf.explain(id))?.blockers.find(({ kind }) => kind === 'row_locked')
-  expect(await pollFor('the blocker', () => lockOf(lockedId))).toMatchObject({
+  expect(await retryUntil(() => lockOf(lockedId), 'the blocker')).toMatchObject({
     pid,
     application: 'forgetful',
     isCertain,
@@ -219,7 +219,7 @@ it('reports a ready job whose row is locked to a client without workers', async 
   const queues = (await hf.queues()).map((stats) => ({ ...stats, oldestReadyMs: 60_000 }))
   const worker = { queues: ['default'], isAlive: true, running: 0, concurrency: 1 } as unknown as WorkerInfo
   const read = () => readBlockedJobs(hf, { nowMs: Date.now(), queues, workers: [worker], aboutStore: [] })
-  expect(await pollFor('the finding', async () => (await read())[0])).toMatchObject({
+  expect(await retryUntil(async () => (await read())[0], 'the finding')).toMatchObject({
     kind: 'row_locked',
     jobId: id,
     text: expect.stringContaining('forgetful'),
@@ -235,7 +235,7 @@ it('names a queue that a locked policy stops in health().warnings, until the loc
   await tx.query("SELECT FROM holdfast.queue_policy WHERE queue = 'limited' FOR UPDATE")
   await hf.worker({ handlers: [handle(defineJob('task'), () => 1)], queues: ['default', 'limited'] })
   const warning = async () => (await hf.health()).warnings.find(({ kind }) => kind === 'row_locked')
-  expect((await pollFor('the lock is reported', warning)).text).toContain('limited')
+  expect((await retryUntil(warning, 'the lock is reported')).text).toContain('limited')
   await tx.query('ROLLBACK')
   await job.result()
   expect(await warning()).toBeUndefined()

@@ -114,7 +114,7 @@ export class PostgresScenarioStore implements ScenarioStore {
     await rival?.end()
     // An interrupted transaction holds its locks until its server process notices the disconnect.
     const client = await this.observing()
-    await eventually(async () => (await client.query(AT_WORK)).rowCount === 0, 'interrupted sessions to end')
+    await eventually(async (see) => see((await client.query(AT_WORK)).rowCount) === 0, 'interrupted sessions to end')
   }
 
   /** Locks every job and key from a rival session, for longer than the lock timeout. */

@@ -142,7 +142,7 @@ it.each([{ idempotencyKey: 'once' }, { unique: { key: 'once' } }])(
     await tx.query('BEGIN')
     await hf.enqueueTx(tx, 'task', 1, key)
     const calls = [hf.enqueue('task', 2, { ...key, sequence: 'k' }), hf.enqueue('task', 3, { sequence: 'k' })]
-    await eventually(() => withCode('SEQUENCE_ENQUEUE_BLOCKED').length > 0, 'the warning', 10_000)
+    await eventually(() => withCode('SEQUENCE_ENQUEUE_BLOCKED').length > 0, 'the warning')
     await tx.query('ROLLBACK')
     await Promise.all(calls)
     expect(await drain()).toEqual([[2], [3]])
@@ -155,7 +155,7 @@ async function race(...calls: (() => Promise<unknown>)[]): Promise<void> {
   const running: Promise<unknown>[] = []
   for (const call of calls) {
     running.push(call())
-    await eventually(async () => (await lockWaiters()) === running.length, 'the wait for a lock')
+    await eventually(async (see) => see(await lockWaiters()) === running.length, 'the wait for a lock')
   }
   await tx.query('COMMIT')
   await Promise.all(running)

@@ -19,8 +19,6 @@ import { openBackend } from './support.ts'
 const STREAM = 'orders'
 const WRITERS = 6
 const STEPS = 400
-/** The readers start before the writers, so their deadline covers all steps. */
-const WRITING_MS = 120_000
 
 let server: PostgresServer
 let clients: readonly Client[]
@@ -72,14 +70,12 @@ async function follow(raw: PostgresBackend, count: () => number): Promise<readon
       return seen.length >= count()
     },
     'all events',
-    WRITING_MS,
+    { progress: () => seen.length },
   )
   return seen
 }
 
-it(`overlapping transactions produce gapless offsets, and readers miss no event, seed ${seed}`, {
-  timeout: WRITING_MS,
-}, async () => {
+it(`overlapping transactions produce gapless offsets, and readers miss no event, seed ${seed}`, async () => {
   const random = new SeededRandom(seed)
   const open = new Map<Client, string[]>()
   const committed: string[] = []
@@ -240,14 +236,14 @@ it('notifies a waiting consumer when the publishing transaction reports its end'
   })
   // The first two hints may be caused by the listener connecting.
   for (const wanted of [1, 2, 3])
-    await eventually(async () => {
+    await eventually(async (see) => {
       const ends: (() => void)[] = []
       await client.query('BEGIN')
       await publishIn(client, 'a')
       backends[0].transactional.published(STREAM, [{ partition: 0, offset: null }], (listener) => ends.push(listener))
       await client.query('COMMIT')
       for (const end of ends) end()
-      return hints >= wanted
+      return see(hints) >= wanted
     }, 'a hint')
   stop()
 })
@@ -270,9 +266,9 @@ it('leaves no row of a deleted stream, and stores no publish that waited for the
   const countRows = async () =>
     (await client.query(`SELECT ARRAY[${counts.join()}] AS counts`, [ids.stream_id, ids.partition_id])).rows[0].counts
   const blocked = (sessions: number) =>
-    eventually(async () => {
+    eventually(async (see) => {
       const { rows } = await observer.query("SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
-      return rows.length >= sessions
+      return see(rows.length) >= sessions
     }, `${sessions} blocked sessions`)
   await publish('a')
   await raw.call('stream.group', { stream: STREAM, group: 'billing', changes: [{ kind: 'join', from: 'start' }] })

@@ -46,7 +46,10 @@ it('releases a child whose last two parents complete at the same moment on diffe
   await admin.query('BEGIN')
   await admin.query('SELECT FROM holdfast.job WHERE id = $1 FOR UPDATE', [child.id])
   const acks = Promise.all([turn(raw, [first]), turn(other, [second])])
-  await eventually(async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted')).length === 2, 'both acks')
+  await eventually(
+    async (see) => see((await server.query('SELECT FROM pg_locks WHERE NOT granted')).length) === 2,
+    'both acks',
+  )
   await admin.query('COMMIT')
   await acks
   expect((await claim(raw)).map(({ id }) => id)).toEqual([child.id])

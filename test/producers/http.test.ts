@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { runCli, startCli } from '../support/cli.ts'
 import { serve } from '../support/dashboard.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { silent } from '../support/silent.ts'
 import { runIfInstalled } from './program.ts'
 
@@ -137,7 +138,7 @@ test('uses the schema, defaults and hooks of a job definition', async () => {
   const { id } = await post({ type: 'mail', input: { to: 'ada' } })
   expect(id).toMatch(/^mail\//)
   await hf.cancel(id)
-  await expect.poll(async () => (await hf.list({ type: 'clean-up' })).jobs, { timeout: 20_000 }).toHaveLength(1)
+  await expectEventually(async () => (await hf.list({ type: 'clean-up' })).jobs).toHaveLength(1)
   expect(() => hf.dashboard({ jobs: [mail, 'mail'] })).toThrow(/occurs twice/)
 })
 

@@ -3,7 +3,7 @@ import { connect } from 'holdfast'
 import { expect, onTestFinished, test } from 'vitest'
 import { BlobFolder, large } from '../conformance/blobs/blob-folder.ts'
 import { redisUser } from '../servers/documented-grants.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { captureWarnings } from '../support/warnings.ts'
 
@@ -27,7 +27,7 @@ test('deletes the unused blobs of a producer that has outlived a flush', async (
   const hf = await open()
   await producer.remove((await producer.enqueue('job', large('removed'))).id)
   const { id } = await producer.enqueue('job', large('live'))
-  await pollFor('the deletion', () => hf.maintain().then(() => folder.files().length <= 1 || undefined))
+  await retryUntil(() => hf.maintain().then(() => folder.files().length <= 1 || undefined), 'the deletion')
   expect((await hf.get(id))?.input).toBe(large('live'))
   expect(withCode('BLOB_FOLDER_SHARED')).toEqual([])
 })

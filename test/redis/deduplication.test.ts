@@ -8,7 +8,7 @@ import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { QueueKeys, wakeKey } from '#dist/src/backends/redis/key.js'
 import type { Deduplication, JobDefinition } from '#dist/src/core/job.js'
 import { ServerClock } from '../support/clock/server-clock.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { miscounts } from './stage.ts'
 import { claim, job, openBackend } from './support.ts'
@@ -104,10 +104,7 @@ describe('the owner of a key passes it to its follow-up, and a worker is woken',
     await finish()
     expect(await holders()).toEqual(['mail/b'])
     expect(await get('b')).toMatchObject({ state: 'scheduled', deduplication: { kind: 'debounce', key: UNIQUE.key } })
-    await pollFor(
-      'a wake-up',
-      async () => (await server.command('EXISTS', wakeKey(namespace, 'mail'))) === 1 || undefined,
-    )
+    await retryUntil(async () => (await server.command('EXISTS', wakeKey(namespace, 'mail'))) === 1, 'a wake-up')
     await expectConsistent()
 
     await backend.call('job.remove', { ids: ['mail/b'] })
@@ -124,10 +121,7 @@ describe('the owner of a key passes it to its follow-up, and a worker is woken',
     const notifications = [{ child: 'mail/a', parent: 'other/p', parentOutcome: 'failed', failure, ...keep } as const]
     await backend.call('dependency.notify', { notifications, lostAfterMs: 0 })
     expect(await get('b')).toMatchObject({ state: 'queued' })
-    await pollFor(
-      'a wake-up',
-      async () => (await server.command('EXISTS', wakeKey(namespace, 'mail'))) === 1 || undefined,
-    )
+    await retryUntil(async () => (await server.command('EXISTS', wakeKey(namespace, 'mail'))) === 1, 'a wake-up')
     await expectConsistent()
   })
 

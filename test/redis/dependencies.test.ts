@@ -287,7 +287,7 @@ it('bounds the work of each script for a parent with 10,000 children', async () 
   await sound()
   // Each command takes about 2 µs.
   expect(Math.max(...costs)).toBeLessThan(2_500)
-}, 60_000)
+})
 
 // In the second case, the range that is read for all parents ends after the first trigger of the last parent.
 it.each([[[1, 1, 2, 1, 1, 1, 1, 1]], [[3, 2, 2, 2, 2, 2, 2, 2]]])(

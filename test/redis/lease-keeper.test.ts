@@ -7,6 +7,7 @@ import { Redis } from 'ioredis'
 import { pino } from 'pino'
 import { afterEach, expect, it } from 'vitest'
 import { eventually } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { connectionIsCut, type KeeperStage, keeperOf, threadDies } from '../support/keeper-scene.ts'
 import { loadedByIdleWorker } from '../support/loaded-packages.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
@@ -54,7 +55,7 @@ it('holds three connections per worker process, one of them for leases, and none
   const child = on.child('keeper.mjs', 'spin', '0', '{}')
   await child.line('ready')
   const names = async () => (await connectionsOf(server)).map(({ name }) => name.replace(/^holdfast:[^:]+/, ''))
-  await expect.poll(async () => (await names()).sort(), { timeout: 10_000, interval: 10 }).toEqual(['', '', ':leases'])
+  await expectEventually(async () => (await names()).sort()).toEqual(['', '', ':leases'])
   child.send('stop')
   expect(await child.line('threads')).toBe('threads 0')
   expect(await connectionsOf(server)).toEqual([])

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises'
 import { defineJob, handle } from 'holdfast'
 import { Redis } from 'ioredis'
 import { afterEach, expect, it } from 'vitest'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { claimOf, claimOne, claimResultOf, complete, put, stored } from '../support/protocol.ts'
 import { QUICK, RedisStage } from './stage.ts'
 import { openBackend } from './support.ts'
@@ -25,7 +25,7 @@ it('dead-letters a delayed job past its deadline in every queue, even with no re
   await setTimeout(300)
   const since = performance.now()
   for (const { id } of jobs)
-    await pollFor('it is dead', async () => ((await hf.get(id))?.dlqCode === 'DEADLINE_EXCEEDED' ? true : undefined))
+    await retryUntil(async (see) => see((await hf.get(id))?.dlqCode) === 'DEADLINE_EXCEEDED', 'it is dead')
   expect(performance.now() - since).toBeLessThan(3_000)
 })
 
@@ -39,7 +39,7 @@ it('runs due jobs in every queue while one queue has a large backlog', async () 
   await hf.worker({ handlers: [handler], queues: QUEUES, ...QUICK, concurrency: 2 })
   await hf.enqueueMany(QUEUES.map((queue) => ({ job: task, input: null, options: { queue, delay: 200 } })))
   await hf.enqueueMany(Array.from({ length: 3_000 }, () => ({ job: task, input: null, options: { queue: 'one' } })))
-  await pollFor('all are done', async () => ((await hf.stats()).counts.completed === 3_003 ? true : undefined))
+  await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 3_003, 'all are done')
   expect(new Set(ran)).toEqual(new Set(QUEUES))
 })
 
@@ -95,8 +95,8 @@ it('wakes the only worker of a service among many workers of another service, wi
     (await stage.client(url)).worker({ handlers: [handle(job, () => 'done')], poll: '1h', maxBlocked: 0 })
   const hf = await stage.client(url)
   await start(rare)
-  await pollFor('its heartbeat', async () => (await hf.workers())[0])
+  await retryUntil(async () => (await hf.workers())[0], 'its heartbeat')
   await Promise.all(Array.from({ length: 24 }, () => start(task)))
-  await pollFor('all heartbeats', async () => (await hf.workers())[24])
+  await retryUntil(async () => (await hf.workers())[24], 'all heartbeats')
   for (let count = 0; count < 5; count += 1) expect(await (await hf.enqueue(rare, null)).result()).toBe('done')
 })

@@ -5,8 +5,8 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
+import { retryUntil } from '../support/event.ts'
 import { LINGER_MS, lingeredMs, OUTAGE_KINDS, stopsDuringOutage } from '../support/leaver.ts'
-import { pollFor } from '../support/poll.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 import { QUICK, RedisStage } from './stage.ts'
@@ -82,9 +82,7 @@ describe.concurrent('outages and idle periods', () => {
       const hf = await own.client(server.url)
       const ran = new Set<string>()
       await hf.worker({ handlers: [handle(task, (_, { jobId }) => void ran.add(jobId))] })
-      await pollFor('it waits', async () =>
-        String(await server.command('CLIENT', 'LIST')).includes('cmd=blpop') ? true : undefined,
-      )
+      await retryUntil(async () => String(await server.command('CLIENT', 'LIST')).includes('cmd=blpop'), 'it waits')
       await server.kill()
       const away = setTimeout(seconds * 1_000)
       const health = await hf.health()
@@ -94,7 +92,7 @@ describe.concurrent('outages and idle periods', () => {
       const readyAt = performance.now()
       const producer = await own.client(server.url)
       const { id } = await producer.enqueue(task, null)
-      await pollFor('it ran', async () => (ran.has(id) ? true : undefined))
+      await retryUntil(() => ran.has(id), 'it ran')
       expect(performance.now() - readyAt).toBeLessThan(3_000)
       expect((await hf.health()).ok).toBe(true)
     },
@@ -116,7 +114,7 @@ describe.concurrent('outages and idle periods', () => {
     proxy.set('pass')
     const hf = await own.client(server.url)
     const { id } = await hf.enqueue('task', {})
-    await pollFor('the job ran', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await retryUntil(async (see) => see((await hf.get(id))?.state) === 'completed', 'the job ran')
     const warnings = child.errors.split('\n').filter((line) => line.includes('"code":"STORE_UNAVAILABLE"'))
     expect(warnings.length).toBeLessThanOrEqual(8)
   })
@@ -133,19 +131,19 @@ describe.concurrent('outages and idle periods', () => {
     // Put a job in every queue first, because queues that were never used need no polling.
     await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
     await hf.worker({ handlers: [handle(task, () => {})], queues })
-    await pollFor('nothing is left', async () => {
+    await retryUntil(async (see) => {
       const { counts, total } = await hf.stats()
-      return counts.completed === total ? true : undefined
-    })
-    await pollFor('no wake-up is left', async () => {
+      return see(counts.completed) === total
+    }, 'nothing is left')
+    await retryUntil(async (see) => {
       const lists = (await server.command('KEYS', `hf:{${stage.namespace}}:wake:*`)) as readonly string[]
-      return lists.length === 0 ? true : undefined
-    })
+      return see(lists.length) === 0
+    }, 'no wake-up is left')
     // The outcome counts are written with the next heartbeat.
-    await pollFor('what ended is counted', async () => {
+    await retryUntil(async () => {
       const isCounted = await server.command('EXISTS', `hf:{${stage.namespace}}:series_names`)
-      return isCounted === 1 ? true : undefined
-    })
+      return isCounted === 1
+    }, 'what ended is counted')
     const { commands, end } = await commandsOf(server)
     await setTimeout(WINDOW_MS)
     end()
@@ -165,7 +163,7 @@ describe.concurrent('outages and idle periods', () => {
     const [one = 0, twenty = 0] = await Promise.all([idle(own, 1), idle(own, 20)])
     expect(one).toBeLessThanOrEqual(COMMANDS_MAX)
     expect(twenty).toBeLessThanOrEqual(COMMANDS_MAX)
-  }, 60_000)
+  })
 })
 
 describe('connections', () => {
@@ -180,7 +178,7 @@ describe('connections', () => {
     const queues = Array.from({ length: 200 }, (_, index) => `lane-${index}`)
     await hf.worker({ handlers: [handle(task, () => {})], queues })
     await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
-    await pollFor('all have run', async () => ((await hf.stats()).counts.completed === 200 ? true : undefined))
+    await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 200, 'all have run')
     expect(await connections(server)).toBeLessThanOrEqual(5)
   })
 
@@ -192,6 +190,6 @@ describe('connections', () => {
       )
       await Promise.all(clients.map((hf) => hf.close()))
     }
-    await pollFor('none is left', async () => ((await connections(server)) === 0 ? true : undefined))
+    await retryUntil(async (see) => see(await connections(server)) === 0, 'none is left')
   })
 })

@@ -5,8 +5,8 @@ import type { RedisLocation } from '#dist/src/backends/redis/connection/location
 import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys, streamsKey } from '#dist/src/backends/redis/key.js'
+import { retryUntil } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
-import { pollFor } from '../support/poll.ts'
 import { storeOptions } from '../support/store-options.ts'
 import { dumpOf } from './cluster/cluster-scene.ts'
 import { startThreeNodes, type ThreeNodes } from './cluster/three-nodes.ts'
@@ -106,8 +106,9 @@ it('does not let a consumer skip events that reuse offsets after a lossy failove
   await make(raw)
   await publish(raw, 3)
   const { epoch = 0 } = (await group(raw, hold)).positions[0] ?? {}
-  await pollFor('the replica has all', async () =>
-    (await replica.command('HEXISTS', keyOf('positions'), 'billing')) === 1 ? true : undefined,
+  await retryUntil(
+    async () => (await replica.command('HEXISTS', keyOf('positions'), 'billing')) === 1,
+    'the replica has all',
   )
   link.set('blackhole')
   expect(await publish(raw, 2)).toEqual([4, 5])
@@ -117,7 +118,7 @@ it('does not let a consumer skip events that reuse offsets after a lossy failove
   await replica.command('REPLICAOF', 'NO', 'ONE')
   proxy.retarget(replica)
   proxy.reset()
-  await pollFor('it is the primary', () => publish(raw, 3).catch(() => undefined))
+  await retryUntil(() => publish(raw, 3).catch(() => undefined), 'it is the primary')
   expect((await read(raw, 3)).events).toEqual([4, 5, 6])
   const ack = { kind: 'ack', partition: 0, offset: 5 } as const
   expect((await group(raw, { ...ack, epoch }, { ...hold, epoch })).outcomes).toEqual(['lost', 'lost'])
@@ -186,7 +187,7 @@ describe('in a Cluster', () => {
     const [first = '', ...others] = (await from.command('CLUSTER', 'GETKEYSINSLOT', slot, 10)) as string[]
     await from.command('MIGRATE', '127.0.0.1', to.port, first, 0, 1000)
     expect(await failureOf(publish(raw, 2))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
-    const published = pollFor('the move has ended', () => publish(raw, 2).catch(() => undefined))
+    const published = retryUntil(() => publish(raw, 2).catch(() => undefined), 'the move has ended')
     for (const key of others) await from.command('MIGRATE', '127.0.0.1', to.port, key, 0, 1000)
     await cluster.endMove(slot, to)
     expect(await published).toEqual([3, 4])

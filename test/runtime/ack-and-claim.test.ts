@@ -91,7 +91,7 @@ it('does not starve the event loop when the store replies at once', async () => 
     ],
     concurrency: 10,
   })
-  await eventually(() => done === 20_000, 'all jobs have run')
+  await eventually((see) => see(done) === 20_000, 'all jobs have run')
   const steps = [...seen, done].map((each, index) => each - (seen[index - 1] ?? 0))
   expect(Math.max(...steps)).toBeLessThan(600)
   await hf.close()

@@ -33,7 +33,7 @@ test('two processes share 2,000 jobs on one file, and run each exactly once', as
       const batch = await hf.enqueueMany(Array.from({ length: 100 }, () => ({ job: 'task', input: null })))
       ids.push(...batch.map(({ id }) => id))
     }
-    await eventually(async () => (await hf.stats()).counts.completed === JOBS, 'all jobs are completed', 60_000)
+    await eventually(async (see) => see((await hf.stats()).counts.completed) === JOBS, 'all jobs are completed')
     const [first = [], second = []] = ['first', 'second'].map((name) =>
       readFileSync(`${effects}-${name}`, 'utf8').trim().split('\n'),
     )
@@ -44,7 +44,7 @@ test('two processes share 2,000 jobs on one file, and run each exactly once', as
     await Promise.all(children.map((child) => child.kill()))
     await hf.close()
   }
-}, 90_000)
+})
 
 test('stops an endless loop in a thread soon after its grace period, while 50 inline jobs finish', async () => {
   const hf = await connect('memory:', { logger: silent })

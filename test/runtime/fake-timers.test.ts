@@ -17,9 +17,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test('keeps working under fake timers, and runs a delayed job when the fake Date reaches its time', {
-  timeout: 10_000,
-}, async () => {
+test('keeps working under fake timers, and runs a delayed job when the fake Date reaches its time', async () => {
   // Fake everything except `nextTick`, which vitest needs.
   vi.useFakeTimers({
     toFake: [

@@ -42,7 +42,7 @@ describe('an actor', () => {
     while (probe.tell({ type: 'silence' }) === 'accepted') accepted += 1
     expect(accepted).toBe(100_000)
     expect(probe.tell({ type: 'silence' })).toBe('full')
-    await eventually(() => probe.tell({ type: 'silence' }) === 'accepted', 'the mailbox is emptied')
+    await eventually((see) => see(probe.tell({ type: 'silence' })) === 'accepted', 'the mailbox is emptied')
     await probe.stop()
     expect(probe.tell({ type: 'silence' })).toBe('stopped')
   })

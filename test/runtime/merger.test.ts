@@ -109,7 +109,7 @@ describe('with and without defer', () => {
       const sent = [[1], [2], [3, 4], [5, 6, 7, 8], [9]].map((request) => merger.send(request))
       for (let next = 0; next < 4; next += 1) {
         runDeferred()
-        await eventually(() => calls.length > next, `call ${next}`)
+        await eventually((see) => see(calls.length) > next, `call ${next}`)
         calls[next]?.answer.open(null)
         await sent[[0, 2, 3, 4][next] ?? 0]
       }
@@ -182,7 +182,7 @@ describe('the request timeout', () => {
       )
     }
     const settled = async (...expected: readonly (readonly [number, string])[]): Promise<void> => {
-      await eventually(() => outcomes.size >= expected.length, 'the outcomes')
+      await eventually((see) => see(outcomes.size) >= expected.length, 'the outcomes')
       expect(outcomes).toEqual(new Map(expected))
     }
     send(1)

@@ -43,14 +43,14 @@ describe.each(['inline', 'thread', 'process'] as const)('a finished job leaves n
     await hf.worker({ handlers, transaction, concurrency: 2 })
     // The first use of a feature loads its code.
     after = await bytesAfter(Object.keys(FEATURES))
-  }, 120_000)
+  })
   afterAll(() => hf.close().then(() => folder.remove()))
 
   async function runJob(feature: string): Promise<void> {
     const options = feature === 'parents' ? { after: (await hf.enqueue('child', null)).id } : {}
     const job = await hf.enqueue(task, { feature, path, text: 'x'.repeat(INPUT_BYTES) }, options)
     if (feature === 'waitFor') {
-      await eventually(async () => (await hf.get(job.id))?.state === 'scheduled', 'the job is suspended', 60_000)
+      await eventually(async (see) => see((await hf.get(job.id))?.state) === 'scheduled', 'the job is suspended')
       await hf.signal(job.id, 'go', null)
     }
     if (feature === 'a failed step') assert.match(String(await job.result().catch(String)), /DECLINED/)
@@ -63,7 +63,7 @@ describe.each(['inline', 'thread', 'process'] as const)('a finished job leaves n
     return [isolation === 'inline' ? inHandler : await retainedBytes(), inHandler]
   }
 
-  test.each(Object.keys(FEATURES))('%s', { timeout: 60_000 }, async (feature) => {
+  test.each(Object.keys(FEATURES))('%s', async (feature) => {
     const before = after
     after = await bytesAfter(Array(JOBS).fill(feature))
     expect((after[0] - before[0]) / JOBS, 'bytes per job in the worker').toBeLessThan(INPUT_BYTES / 2)

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { connectWith } from '#dist/src/client/client.js'
 import type { Schedules } from '#dist/src/dashboard/api.js'
 import { SeededRandom } from '../simulation/random.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { over } from '../support/faulty-backend.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
@@ -160,7 +161,7 @@ test('pages the dashboard, whose overview finds problems beyond its first page',
     let response: Response | undefined
     void dashboard(new Request(`http://127.0.0.1/api/${path}`)).then((value) => (response = value))
     // The dashboard loads its modules in real time.
-    await expect.poll(() => wait(1).then(() => response), { timeout: 20_000 }).toBeDefined()
+    await expectEventually(() => wait(1).then(() => response)).toBeDefined()
     return (response as Response).text()
   }
   expect(await get('overview')).toContain('z-late')

@@ -13,7 +13,7 @@ export let prefix: string
 
 beforeAll(async () => {
   server = await startS3()
-}, 180_000)
+})
 afterAll(() => server?.stop())
 beforeEach(async () => {
   tests += 1

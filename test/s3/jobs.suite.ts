@@ -4,8 +4,8 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { checkBlobs } from '#dist/src/cli/doctor/blobs.js'
 import { bytesOf, isSame, keysOf } from '../blobs/contract.suite.ts'
 import { keyed } from '../conformance/codec/workload.ts'
+import { retryUntil } from '../support/event.ts'
 import { checkedHealth } from '../support/health.ts'
-import { pollFor } from '../support/poll.ts'
 import { silent } from '../support/silent.ts'
 import { clientOf, openBucket, proxy } from './bucket.ts'
 
@@ -30,7 +30,7 @@ function startOutage(): void {
 
 async function endOutageAfter(refusals: number): Promise<void> {
   const until = proxy.counters.refused + refusals
-  await pollFor('refused requests', async () => proxy.counters.refused >= until || undefined)
+  await retryUntil((see) => see(proxy.counters.refused) >= until, 'refused requests')
   proxy.set('pass')
 }
 
@@ -44,7 +44,10 @@ describe('jobs with s3Blobs', () => {
     await small.result()
     const denied = expect.stringMatching(/could not write .*Access Denied/)
     expect((await checkedHealth(hf)).warnings).toMatchObject([{ kind: 'blob_error', text: denied }])
-    await pollFor('the blocker', async () => (await hf.explain(id))?.blockers.find(({ kind }) => kind === 'blob_error'))
+    await retryUntil(
+      async () => (await hf.explain(id))?.blockers.find(({ kind }) => kind === 'blob_error'),
+      'the blocker',
+    )
     expect((await hf.explain(id))?.summary).toEqual(denied)
     await worker.stop({ deadline: 0 })
   })
@@ -77,10 +80,10 @@ describe('jobs with s3Blobs', () => {
     await hf.enqueue(copy, photo)
     expect(await storedKeys()).toHaveLength(2)
     await hf.worker({ handlers: [echo] })
-    await pollFor('the deletion', async () => {
+    await retryUntil(async () => {
       await hf.maintain()
-      return (await storedKeys()).length === 1 || undefined
-    })
+      return (await storedKeys()).length === 1
+    }, 'the deletion')
     expect(await storedKeys()).toEqual(liveKeys)
     expect(isSame((await hf.get(waiting.id))?.input as Uint8Array, photo)).toBe(true)
   })

@@ -79,7 +79,7 @@ describe('s3Blobs', () => {
     await eventually(() => proxy.counters.droppedRequests > 0, 'the request')
     controller.abort()
     await expect(pending).rejects.toMatchObject({ name: 'AbortError' })
-    await eventually(() => proxy.connections === 0, 'the socket closes')
+    await eventually((see) => see(proxy.connections) === 0, 'the socket closes')
   })
 })
 
@@ -154,6 +154,6 @@ describe('s3Blobs with replies that SeaweedFS cannot be made to send', () => {
     const [client, controller] = [clientOf(), new AbortController()]
     client.middlewareStack.add((next) => (call) => next(call).finally(() => setImmediate(() => controller.abort())))
     await expect(openBucket({ client }).get('a/b', controller.signal)).rejects.toMatchObject({ name: 'AbortError' })
-    await eventually(() => proxy.connections === 0, 'the socket closes')
+    await eventually((see) => see(proxy.connections) === 0, 'the socket closes')
   })
 })

@@ -1,7 +1,7 @@
 /** Starts the servers of one target of `npm run test:servers`, configured as the documentation recommends. */
 import { chown, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import { SUPERUSER, serverAccount } from '../support/servers/postgres-cluster.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
@@ -76,7 +76,7 @@ async function pgBouncer(stage: Stage, mode: 'transaction' | 'session'): Promise
   await chown(folder.path, account.uid, account.gid)
   await launchLocally({ program, args: [config], folder, logPath, env: {}, account })
   const started = async () => /process up: (PgBouncer [\d.]+)/.exec(await readFile(logPath, 'utf8'))?.[1]
-  const pooler = await pollFor('PgBouncer starts', started)
+  const pooler = await retryUntil(started, 'PgBouncer starts')
   return {
     url: server.urlOf({ port, parameters: { pooler: mode } }),
     version: `${version} behind ${pooler} (${mode} pooling)`,

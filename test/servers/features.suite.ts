@@ -20,16 +20,16 @@ import { afterEach, expect, test } from 'vitest'
 import { changeArchive } from '#dist/src/client/archive-admin.js'
 import { runJson, startNode } from '../support/cli.ts'
 import { codeOf, eventsOf, gate } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { Stage } from '../support/stage.ts'
 
 /** Every namespace of the suite starts with this prefix, so that Redis ACL rules can allow them all. */
 export const NAMESPACE_PREFIX = 'servers-'
 
-const WAIT = { timeout: 15_000, interval: 20 }
 const double = defineJob<number, number>('double')
 const doubling = handle(double, (n) => n * 2)
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n)
-const stateOf = (hf: Holdfast, id: string) => expect.poll(async () => (await hf.get(id))?.state, WAIT)
+const stateOf = (hf: Holdfast, id: string) => expectEventually(async () => (await hf.get(id))?.state)
 let namespaces = 0
 
 /** Declares the tests for a shared store. Only running tests call `urlOf`, so a hook can start the server. */
@@ -125,9 +125,9 @@ export function featureSuite(urlOf: () => string): void {
     })
     const clientsOfWorkers = [hf, await client({ namespace: hf.namespace })]
     await Promise.all(clientsOfWorkers.map((each) => work(each, { handlers: [handler], concurrency: 100 })))
-    await expect.poll(() => runs.length, WAIT).toBe(200)
+    await expectEventually(() => runs.length).toBe(200)
     finish.open()
-    await expect.poll(async () => (await hf.stats()).counts.completed, WAIT).toBe(300)
+    await expectEventually(async () => (await hf.stats()).counts.completed).toBe(300)
     expect(runs.sort()).toEqual(
       range(300)
         .flatMap((n) => (n % 10 === 0 ? [`${n}/1`, `${n}/2`] : [`${n}/1`]))
@@ -142,9 +142,9 @@ export function featureSuite(urlOf: () => string): void {
     await work(hf, { handlers })
     await work(await client({ namespace: hf.namespace, keepCompleted: 0 }), { handlers })
     await hf.enqueueMany(range(300).map((input) => ({ job: double, input })))
-    await expect.poll(async () => (await hf.stats()).total, WAIT).toBe(0)
+    await expectEventually(async () => (await hf.stats()).total).toBe(0)
     expect(seen.sort((a, b) => a - b)).toEqual(range(300))
-    await expect.poll(() => hf.workers(), WAIT).toHaveLength(2)
+    await expectEventually(() => hf.workers()).toHaveLength(2)
   })
 
   test('retries, dead-letters and replays a job', async () => {
@@ -202,9 +202,9 @@ export function featureSuite(urlOf: () => string): void {
     expect(await hf.runUntilEmpty({ handlers: [doubling] })).toBe(0)
     await hf.resume('default')
     await work(hf, { handlers, concurrency: 4 })
-    await expect.poll(async () => (await hf.stats()).counts, WAIT).toMatchObject({ running: 2, queued: 2 })
+    await expectEventually(async () => (await hf.stats()).counts).toMatchObject({ running: 2, queued: 2 })
     release.open()
-    await expect.poll(async () => (await hf.stats()).counts, WAIT).toMatchObject({ completed: 3, queued: 1 })
+    await expectEventually(async () => (await hf.stats()).counts).toMatchObject({ completed: 3, queued: 1 })
   })
 
   test('serves keys fairly, and enforces their overrides and timed pauses', async () => {
@@ -223,7 +223,7 @@ export function featureSuite(urlOf: () => string): void {
     expect(listed.sort()).toEqual(['paused 1 paused', 'slow 1 rate'])
     await hf.pause('default', { key: 'paused', for: 50 })
     await work(hf, { handlers: [doubling] })
-    await expect.poll(async () => (await hf.stats()).counts, WAIT).toMatchObject({ completed: 7, queued: 1 })
+    await expectEventually(async () => (await hf.stats()).counts).toMatchObject({ completed: 7, queued: 1 })
   })
 
   test('runs handlers in a thread and in a child process', async () => {
@@ -248,7 +248,7 @@ export function featureSuite(urlOf: () => string): void {
     const hf = await client()
     const blocking = defineJob<null, number>('blocking')
     const handler = handle(blocking, async (_, ctx) => {
-      await expect.poll(async () => (await hf.health()).leases.keeper, WAIT).toBe('thread')
+      await expectEventually(async () => (await hf.health()).leases.keeper).toBe('thread')
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_000)
       return ctx.attempt
     })
@@ -300,7 +300,7 @@ export function featureSuite(urlOf: () => string): void {
     const dead = await hf.enqueue(ship, 'dead')
     const cancelled = await hf.enqueue(ship, 'cancelled', { delay: '1h' })
     await hf.cancel(cancelled.id)
-    await expect.poll(async () => (await hf.stats()).counts.completed, WAIT).toBe(2)
+    await expectEventually(async () => (await hf.stats()).counts.completed).toBe(2)
     expect(seen.sort()).toEqual(['cancelled', 'dead'])
     for (const { id } of [dead, cancelled]) {
       expect(await hf.get(id)).toMatchObject({ id })
@@ -366,7 +366,7 @@ export function featureSuite(urlOf: () => string): void {
     const seen: number[] = []
     await hf.enqueueMany(range(30).map((input) => ({ job: ordered, input })))
     await work(hf, { handlers: [handle(ordered, (n) => seen.push(n))] })
-    await expect.poll(async () => (await hf.stats()).counts.completed, WAIT).toBe(30)
+    await expectEventually(async () => (await hf.stats()).counts.completed).toBe(30)
     const byKey = (numbers: number[]) => range(3).map((key) => numbers.filter((n) => n % 3 === key))
     expect(byKey(seen)).toEqual(byKey(range(30)))
   })
@@ -377,7 +377,7 @@ export function featureSuite(urlOf: () => string): void {
     await hf.schedule('tick', double, 1, { every: '1s' })
     await hf.schedule('yearly', double, 2, { cron: '0 3 1 1 *', timeZone: 'Europe/Berlin' })
     await work(hf, { handlers: [handle(double, (n) => seen.push(n) && n)] })
-    await expect.poll(() => seen, WAIT).toContain(1)
+    await expectEventually(() => seen).toContain(1)
     expect(await (await hf.runSchedule('yearly')).result()).toBe(2)
     expect(await hf.unschedule('tick')).toBe(true)
     expect(await hf.schedules()).toMatchObject([{ id: 'yearly' }])
@@ -390,7 +390,7 @@ export function featureSuite(urlOf: () => string): void {
     const seen: unknown[] = []
     const consumer = await stream.consume('billing', (events) => void seen.push(...events.map(({ value }) => value)))
     await stream.publish('counted', 5)
-    await expect.poll(() => stream.lag('billing'), WAIT).toBe(0)
+    await expectEventually(() => stream.lag('billing')).toBe(0)
     await consumer.stop()
     expect(seen).toEqual(range(6))
     await stream.seek('billing', 'start')
@@ -453,12 +453,12 @@ export function featureSuite(urlOf: () => string): void {
     const job = await hf.enqueue(double, 1)
     const crash = fileURLToPath(new URL('./crash.mjs', import.meta.url))
     expect(await startNode([crash, urlOf(), hf.namespace]).ended).toMatchObject({ signal: 'SIGKILL' })
-    await expect.poll(async () => (await hf.maintain()).reaped, WAIT).toBe(1)
+    await expectEventually(async () => (await hf.maintain()).reaped).toBe(1)
     // The crash count is not checked: by design, an expiry does not count as a crash if the store was slow to answer at the time.
     expect(await hf.get(job.id)).toMatchObject({ state: 'queued' })
     expect(await hf.attempts(job.id)).toHaveLength(1)
     expect(await hf.runUntilEmpty({ handlers: [doubling] })).toBe(1)
-    await expect.poll(() => hf.maintain().then(() => hf.get(job.id)), WAIT).toBeNull()
+    await expectEventually(() => hf.maintain().then(() => hf.get(job.id))).toBeNull()
   })
 
   test('enforces a named limit', async () => {

@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eventsOf } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { Stage } from '../support/stage.ts'
 import { type Deployment, SETUPS } from './deployment.ts'
 import { featureSuite, NAMESPACE_PREFIX } from './features.suite.ts'
@@ -21,7 +22,7 @@ let deployment: Deployment
 beforeAll(async () => {
   deployment = await SETUPS[target.setup](stage)
   await writeFile(target.versionFile, deployment.version)
-}, 120_000)
+})
 afterAll(() => stage.clear())
 
 test('the server has the requested version', () => {
@@ -39,7 +40,7 @@ if (target.setup === 'redis')
     await deployment.redis?.command('ACL', 'SETUSER', 'holdfast', '-zadd')
     const worker = await hf.worker({ handlers: [handle(double, (n) => n * 2)], poll: 50 })
     const errors = eventsOf(worker, 'error')
-    await expect.poll(() => errors[0], { timeout: 15_000, interval: 20 }).toMatchObject({ code: 'STORE_DENIED' })
+    await expectEventually(() => errors[0]).toMatchObject({ code: 'STORE_DENIED' })
     await deployment.redis?.command('ACL', 'SETUSER', 'holdfast', '+zadd')
     expect(await job.result()).toBe(42)
   })

@@ -4,9 +4,8 @@ import { dirname, join } from 'node:path'
 import Database from 'better-sqlite3'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
-import { eventsOf, rejection } from '../support/event.ts'
+import { eventsOf, rejection, retryUntil } from '../support/event.ts'
 import { firstStarts } from '../support/first-starts.ts'
-import { pollFor } from '../support/poll.ts'
 import { Stage } from '../support/stage.ts'
 import { miscounts } from './dump.ts'
 import { freshPath } from './support.ts'
@@ -23,7 +22,7 @@ it('lets ten processes create the same file at once, and runs every job once', a
   for (const child of children) child.send('stop')
   await Promise.all(children.map((child) => child.exited))
   expect(miscounts(path)).toEqual([])
-}, 60_000)
+})
 
 it('keeps a worker running after an additive migration, and stops it with a clear error after a breaking one', async () => {
   const path = freshPath()
@@ -39,7 +38,7 @@ it('keeps a worker running after an additive migration, and stops it with a clea
   later.exec('CREATE INDEX later ON holdfast_job (later)')
   record(98, 0)
   for (let n = 0; n < 5; n += 1) await hf.enqueue(task, n)
-  await pollFor('all is done', async () => (await hf.stats()).counts.completed === 5 || undefined)
+  await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 5, 'all is done')
   await hf.maintain()
   expect(errors).toEqual([])
   record(99, 1)
@@ -50,7 +49,7 @@ it('keeps a worker running after an additive migration, and stops it with a clea
   }
   expect(await rejection(hf.maintain())).toMatchObject(refusal)
   expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
-  await pollFor('the worker reports the error', async () => errors.length > 0 || undefined)
+  await retryUntil(() => errors.length > 0, 'the worker reports the error')
   expect(errors[0]).toMatchObject(refusal)
 })
 

@@ -11,8 +11,7 @@ import { SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
 import { parseLedger, violations } from '../chaos/ledgers/ledger.ts'
 import { Child } from '../support/child.ts'
 import { FullDisk } from '../support/disk/full-disk.ts'
-import { eventsOf, gate, rejection } from '../support/event.ts'
-import { pollFor } from '../support/poll.ts'
+import { eventsOf, gate, rejection, retryUntil } from '../support/event.ts'
 import { miscounts } from './dump.ts'
 import { freshPath, job, quiet } from './support.ts'
 
@@ -41,10 +40,10 @@ function open(path: string): Database.Database {
 }
 
 const allDone = (hf: Holdfast): Promise<true> =>
-  pollFor('all jobs are done', async () => {
+  retryUntil(async () => {
     const { counts, total } = await hf.stats()
     return counts.completed === total && total > 0 ? true : undefined
-  })
+  }, 'all jobs are done')
 
 // Guarantees: S3.
 describe('when another connection holds the lock', () => {
@@ -62,7 +61,7 @@ describe('when another connection holds the lock', () => {
     const { id } = await producer.enqueue(task, 1)
     const worker = await hf.worker({ handlers: [handler], ...QUICK, lease: 5_000, prefetch: 0 })
     const lost = eventsOf(worker, 'lost')
-    await pollFor('the job runs', async () => (ran.length === 1 ? true : undefined))
+    await retryUntil(() => ran.length === 1, 'the job runs')
     const rival = open(path)
     rival.exec('BEGIN EXCLUSIVE')
     let turns = 0
@@ -81,7 +80,7 @@ describe('when another connection holds the lock', () => {
     expect(await refused).toMatchObject({ code: 'STORE_TIMEOUT', retryable: true, details: { outcome: 'unknown' } })
     release.open()
     rival.exec('ROLLBACK')
-    await pollFor('its outcome is stored', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+    await retryUntil(async (see) => see((await hf.get(id))?.state) === 'completed', 'its outcome is stored')
     // The timed-out enqueue may have succeeded. The idempotency key prevents a duplicate.
     const second = await again(producer)
     await allDone(hf)
@@ -121,7 +120,7 @@ describe('when the disk is full', () => {
     const events = await hf.stream<{ noted: { number: number } }>('orders').read({ limit: 1_000 })
     expect(events.length).toBeGreaterThan(1)
     expect(events.map(({ offset, value }) => [offset, value.number])).toEqual(events.map((_, at) => [at + 1, at + 1]))
-  }, 60_000)
+  })
 
   it('completes every accepted job once space is freed', async () => {
     const disk = await FullDisk.make()
@@ -144,12 +143,12 @@ describe('when the disk is full', () => {
     closers.push(() => producer.kill())
     await Promise.all([crew.line('ready'), producer.line('ready')])
     const ended = async (): Promise<number> => (await hf.stats()).counts.completed
-    await pollFor('some are done', async () => ((await ended()) > 50 ? true : undefined))
+    await retryUntil(async (see) => see(await ended()) > 50, 'some are done')
     await disk.fill()
-    await pollFor('an enqueue is refused', async () => parseLedger(noted).refused.size > 0 || undefined)
+    await retryUntil(() => parseLedger(noted).refused.size > 0, 'an enqueue is refused')
     await disk.free()
     const before = await ended()
-    await pollFor('more are done', async () => ((await ended()) > before + 50 ? true : undefined))
+    await retryUntil(async (see) => see(await ended()) > before + 50, 'more are done')
     producer.send('stop')
     await producer.line('done')
     await allDone(hf)
@@ -159,7 +158,7 @@ describe('when the disk is full', () => {
     expect([...found.refused.keys()]).toEqual(['STORE_FULL notDone'])
     expect(await violations(hf, found, QUICK.lease)).toEqual([])
     expect(miscounts(path)).toEqual([])
-  }, 60_000)
+  })
 })
 
 // Guarantees: S5.
@@ -182,7 +181,7 @@ describe('when a reader never finishes', () => {
     expect(log()).toBeGreaterThan(50_000_000)
     reader.exec('COMMIT')
     await maintain()
-    await pollFor('the WAL is truncated', async () => log() < 50_000_000 || undefined)
+    await retryUntil((see) => see(log()) < 50_000_000, 'the WAL is truncated')
     await store.close()
     expect(log()).toBe(0)
     expect(warnings.length).toBe(1)

@@ -14,7 +14,7 @@ async function resultsOf(...args: readonly (string | number)[]): Promise<unknown
     await child.kill()
     rmSync(folder, { recursive: true })
   })
-  return JSON.parse((await child.line('results ', 60_000)).slice('results '.length))
+  return JSON.parse((await child.line('results ')).slice('results '.length))
 }
 
 const error = (code: string) => ({ code, field: 'parents', limit: expect.any(Number) })

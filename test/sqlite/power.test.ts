@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import { connect } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { Child } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
+import { retryUntil } from '../support/event.ts'
 import { type Acknowledged, acknowledgedBy, missing } from '../support/power/acknowledged.ts'
 import { type Disk, type Loss, PowerCut } from '../support/power/power-cut.ts'
 import { miscounts } from './dump.ts'
@@ -40,7 +40,7 @@ async function cutUnderLoad({ disk, loss, seed }: Scene): Promise<Aftermath> {
   await first.close()
   const children = ['A', 'B'].map((name) => new Child('settler.mjs', [url, 'power', name], power.env))
   closers.push(() => Promise.all(children.map((child) => child.kill())))
-  await pollFor('enough is settled', async () => (acknowledgedBy(children).settled.size >= 300 ? true : undefined))
+  await retryUntil((see) => see(acknowledgedBy(children).settled.size) >= 300, 'enough is settled')
   await Promise.all(children.map((child) => child.kill()))
   await power.cut(dirname(path), loss, seed)
   // The -shm file is shared memory, which does not survive a power failure.

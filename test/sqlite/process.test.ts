@@ -4,6 +4,7 @@ import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
+import { eventually } from '../support/event.ts'
 import { integrityOf } from './integrity.ts'
 import { freshPath, job, openStore } from './support.ts'
 
@@ -43,8 +44,7 @@ test('a process that is killed while writing leaves the file intact and loses no
   const exited = exit(child)
   const watcher = openStore({ path })
   const done = (): number => watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts.completed ?? 0
-  const deadline = performance.now() + 20_000
-  while (done() < 50 && performance.now() < deadline) await new Promise((resolve) => setImmediate(resolve))
+  await eventually((see) => see(done()) >= 50, 'the first jobs')
   child.kill('SIGKILL')
   await exited
   const counts = watcher.call('queue.stats', { queues: ['mail'] }).queues[0]?.counts

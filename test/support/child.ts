@@ -1,14 +1,27 @@
 /** Child processes that tests start, stop, freeze and kill. Each opens a given store and exchanges lines of text. */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { within } from './event.ts'
 import { requirePosix } from './platform.ts'
 import { OPTIMISE_LESS } from './tuning.ts'
+import { WaitError, type WaitOptions } from './wait.ts'
 
 const SCRIPTS = new URL('./children/', import.meta.url)
 /** Time allowed for a process to start while many others start too. */
 export const START_MS = 60_000
+
+/** The CPU time that a process has used, or the wall time on a system without `/proc`. */
+function cpuTicksOf(pid: number): number {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
+    const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12)
+    return Number(user) + Number(system)
+  } catch {
+    return performance.now()
+  }
+}
 
 export class Child {
   readonly exited: Promise<void>
@@ -60,8 +73,8 @@ export class Child {
     return this.#process.pid ?? 0
   }
 
-  /** The first line that starts with `start`, whenever it came. A process that is still silent may still be starting. */
-  line(start: string, deadlineMs = this.lines.length === 0 ? START_MS : 15_000): Promise<string> {
+  /** The first line that starts with `start`, whenever it came. */
+  line(start: string, options: WaitOptions = {}): Promise<string> {
     const found = async (): Promise<string> => {
       for (;;) {
         const line = this.lines.find((each) => each.startsWith(start))
@@ -72,7 +85,13 @@ export class Child {
         })
       }
     }
-    return within(found(), `line '${start}' of a child, which said: ${this.#errors.join('')}`, deadlineMs)
+    // A process that has printed nothing may still be starting. Afterwards, even an idle worker keeps using the CPU.
+    const ownProgress = () =>
+      this.lines.length === 0 ? { cpuTicks: cpuTicksOf(this.pid) } : { lines: this.lines.length }
+    return within(found(), `line '${start}' of a child`, { progress: ownProgress, ...options }).catch((error) => {
+      if (error instanceof WaitError) error.message += `. The child said: ${this.errors}`
+      throw error
+    })
   }
 
   send(line: string): void {

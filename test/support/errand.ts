@@ -2,7 +2,7 @@
 import type { Holdfast, JobRecord, JobState } from 'holdfast'
 import { type DurableActor, durableActor, handleMachine, type MachineDefinition } from 'holdfast/xstate'
 import { type AnyActorLogic, fromPromise } from 'xstate'
-import { eventually } from './event.ts'
+import { eventually, within } from './event.ts'
 
 export const ERRAND_MODULE = new URL('./handlers/machines/errand.mjs', import.meta.url)
 export const errand: MachineDefinition = (await import(ERRAND_MODULE.href)).errand
@@ -19,7 +19,12 @@ export async function startErrand(hf: Holdfast, mode: string, key = 'k', definit
 }
 
 export const logWhenIdle = async (actor: DurableActor): Promise<unknown[]> =>
-  (await actor.waitFor((snapshot) => snapshot.matches('idle'), { timeout: '15s' })).context.log
+  (
+    await within(
+      actor.waitFor((snapshot) => snapshot.matches('idle')),
+      'the idle state',
+    )
+  ).context.log
 
 /** Waits for the job of a task, or for its result message. */
 export const taskIn = (hf: Holdfast, state: JobState): Promise<JobRecord> =>

@@ -1,8 +1,14 @@
-/** Helpers that wait for worker events, conditions and gates. Each has a deadline and names what it waited for. */
-import { setTimeout as pause, setImmediate } from 'node:timers/promises'
+/** Helpers that wait for worker events, conditions and gates. `wait.ts` explains when a wait fails. */
 import type { Worker, WorkerEvents } from 'holdfast'
+import { waitsOn } from './wait.ts'
 
-const DEADLINE_MS = 10_000
+// The functions are captured here, so that a wait keeps real time after a test has installed fake timers.
+export const { eventually, isPendingAfter, retryUntil, within } = waitsOn({
+  now: performance.now.bind(performance),
+  set: setTimeout,
+  clear: clearTimeout as (timer: unknown) => void,
+  defer: setImmediate,
+})
 
 /** A promise and the means to settle it from outside. */
 export interface Gate<T = void> {
@@ -18,19 +24,6 @@ export function gate<T = void>(): Gate<T> {
   return { passed, open }
 }
 
-/** Settles as `work`, or fails after the deadline naming `what`. */
-export async function within<T>(work: Promise<T>, what: string, deadlineMs = DEADLINE_MS): Promise<T> {
-  let timer: NodeJS.Timeout | undefined
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`${what}: not within ${deadlineMs} ms`)), deadlineMs)
-  })
-  try {
-    return await Promise.race([work, late])
-  } finally {
-    clearTimeout(timer)
-  }
-}
-
 /** Resolves with the payload of the next event of that name. */
 export function nextEvent<E extends keyof WorkerEvents>(worker: Worker, event: E): Promise<WorkerEvents[E][0]> {
   const next = new Promise<WorkerEvents[E][0]>((resolve) => {
@@ -44,30 +37,6 @@ export function eventsOf<E extends keyof WorkerEvents>(worker: Worker, event: E)
   const seen: WorkerEvents[E][0][] = []
   worker.on(event, ((reported: WorkerEvents[E][0]) => seen.push(reported)) as never)
   return seen
-}
-
-type Found<T> = Exclude<T, false | null | undefined>
-
-/** The maximum poll interval. It leaves the CPU to the work being awaited. */
-const LOOK_MS = 10
-/** Polling does not pause during this initial period. */
-const NEAR_MS = 5
-
-/** Polls until `condition` returns something other than false, null or undefined. */
-export async function eventually<T>(
-  condition: () => T | Promise<T>,
-  what: string,
-  deadlineMs = DEADLINE_MS,
-): Promise<Found<T>> {
-  const startedAt = performance.now()
-  for (;;) {
-    const value = await condition()
-    if (value !== false && value !== null && value !== undefined) return value as Found<T>
-    const passedMs = performance.now() - startedAt
-    if (passedMs > deadlineMs) throw new Error(`${what}: not within ${deadlineMs} ms`)
-    // Pause for a tenth of the elapsed time, so polling adds little latency.
-    await (passedMs < NEAR_MS ? setImmediate() : pause(Math.min(LOOK_MS, passedMs / 10)))
-  }
 }
 
 /** The error that `work` rejects with; a success fails the test. */

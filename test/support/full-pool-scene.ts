@@ -45,7 +45,7 @@ export async function worksWithFullPool(stage: FullPoolStage): Promise<Child> {
   await child.line('blocking')
   const expiresAt = async (): Promise<number> => (await hf.get(job.id))?.leaseExpiresAt ?? 0
   const claimedUntil = await expiresAt()
-  await eventually(async () => (await expiresAt()) > claimedUntil, 'the lease thread reconnects and renews')
+  await eventually(async (see) => see(await expiresAt()) > claimedUntil, 'the lease thread reconnects and renews')
   writeFileSync(join(folder, 'free'), '')
   expect(await job.result()).toEqual({ hasPoolRun: false })
   expect(await hf.attempts(job.id)).toHaveLength(1)

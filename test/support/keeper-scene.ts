@@ -52,7 +52,7 @@ async function hold(stage: KeeperStage, how: 'spin' | 'spinUntil', held: '' | 'h
     outlives: async () => {
       const before = await expiresAt()
       await eventually(
-        async () => (await expiresAt()) > before + 1.5 * LEASE_MS,
+        async (see) => see(await expiresAt()) > before + 1.5 * LEASE_MS,
         'the lease is renewed again and again',
       )
     },
@@ -88,7 +88,7 @@ export async function keeperOf(hf: Holdfast): Promise<readonly string[]> {
   const worker = await hf.worker({ handlers: [handle(task, () => '')] })
   const { leaseKeeper } = hf.capabilities
   if (leaseKeeper === 'thread') {
-    await eventually(async () => (await hf.health()).leases.keeper === 'thread', 'the thread is there')
+    await eventually(async (see) => see((await hf.health()).leases.keeper) === 'thread', 'the thread is there')
   }
   const { keeper } = (await hf.health()).leases
   await worker.stop()

@@ -1,6 +1,6 @@
 /** A media pipeline with sub-jobs, a failure hook and live output, for tests of the dashboard and the CLI. */
 import { defineJob, type Holdfast, handle, type JobId, retry } from 'holdfast'
-import { expect } from 'vitest'
+import { expectEventually } from './expect-eventually.ts'
 
 export interface VideoInput {
   readonly segments: number
@@ -34,7 +34,7 @@ export async function runVideo(hf: Holdfast, input: VideoInput): Promise<JobId> 
   const worker = await hf.worker({ handlers, concurrency: 16 })
   const job = await hf.enqueue(video, input)
   await job.result().catch(async () => {
-    await expect.poll(async () => (await hf.explain(job.id))?.hookJob?.state, { timeout: 20_000 }).toBe('completed')
+    await expectEventually(async () => (await hf.explain(job.id))?.hookJob?.state).toBe('completed')
   })
   await worker.stop()
   return job.id

@@ -5,8 +5,8 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { promisify } from 'node:util'
+import { retryUntil } from './event.ts'
 import { requirePosix } from './platform.ts'
-import { pollFor } from './poll.ts'
 
 export type TreeSignal = 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'
 
@@ -31,8 +31,9 @@ export async function signalTree(pid: number, name: TreeSignal): Promise<void> {
     return
   }
   for (const one of [...children, pid]) send(one, name)
-  await pollFor('the end of all processes of a server', async () =>
-    (await areGone([...children, pid])) ? true : undefined,
+  await retryUntil(
+    async () => ((await areGone([...children, pid])) ? true : undefined),
+    'the end of all processes of a server',
   )
 }
 
@@ -48,10 +49,10 @@ export async function childrenOf(parent: number): Promise<number[]> {
 
 async function stop(pids: readonly number[]): Promise<void> {
   for (const pid of pids) send(pid, 'SIGSTOP')
-  await pollFor('the halt of processes', async () => {
+  await retryUntil(async (see) => {
     const busy = (await running(pids)).filter(({ state }) => !'TZ'.includes(state))
-    return busy.length === 0 || undefined
-  })
+    return see(busy.length) === 0
+  }, 'the halt of processes')
 }
 
 /** True if all processes have exited, including zombies. */

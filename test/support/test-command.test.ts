@@ -28,7 +28,7 @@ function run(sources: Readonly<Record<string, string>>, config: object = {}) {
   return Object.fromEntries(files.map((result) => [result.file.split('.')[0], result]))
 }
 
-test('reruns a file only if all its failures are startup errors', { timeout: 180_000 }, () => {
+test('reruns a file only if all its failures are startup errors', () => {
   const [passed, failed] = [{ state: 'passed' }, { state: 'failed' }]
   expect(
     run({
@@ -45,7 +45,7 @@ test('reruns a file only if all its failures are startup errors', { timeout: 180
   })
 })
 
-test('the runner for macOS and Windows names what it skips, and hides no other failure', { timeout: 180_000 }, () => {
+test('the runner for macOS and Windows names what it skips, and hides no other failure', () => {
   const skipped = (title: string) => ({ state: 'skipped', skip: { reason: 'needs Redis', title } })
   const sources = {
     whole: `beforeAll(need); afterAll(check); test('a', () => {})`,

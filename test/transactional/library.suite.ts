@@ -15,7 +15,7 @@ import {
 } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { eventually, gate, rejection } from '../support/event.ts'
+import { eventually, gate, rejection, within } from '../support/event.ts'
 import type { Library, Session, Work } from './library.ts'
 
 /** A database that contains both the `orders` table and the store. */
@@ -96,7 +96,7 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     const job = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }))
     expect(await fixture.orders()).toEqual([1])
     const worker = await hf.worker({ handlers: [handle(mail, ({ to }) => ({ sent: to }))] })
-    expect(await job.result({ timeout: '10s' })).toEqual({ sent: 'ada' })
+    expect(await within(job.result(), 'the result')).toEqual({ sent: 'ada' })
     await worker.stop()
   })
 
@@ -202,7 +202,7 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
       await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }).then(awaited))
       expect(await await waiting.passed).toEqual({ sent: 'yes' })
       function awaited(job: JobHandle): JobHandle {
-        waiting.open(job.result({ timeout: '10s' }))
+        waiting.open(within(job.result(), 'the result'))
         return job
       }
       const lost = await transaction((tx) => hf.enqueueTx(tx, mail, { to: 'ada' }), { order: 2, fails: true })

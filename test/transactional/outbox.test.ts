@@ -133,7 +133,7 @@ describe('the outbox example on PostgreSQL', () => {
     const { code, stdout, stderr } = await startNode(['examples/outbox-to-stream.mjs'], { cwd: project, env }).ended
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(stdout).toContain('180 orders, 180 events, 180 invoices\norders without an invoice: 0')
-  }, 120_000)
+  })
 
   it('stores the order and its job atomically', async () => {
     const { client, location } = await database.fixture()
@@ -155,7 +155,7 @@ describe('the outbox example on PostgreSQL', () => {
     doomed.process.child.kill('SIGKILL')
     expect(await asked).toBe('cut off')
     await lock.query('COMMIT')
-    await eventually(async () => (await count(waiting)) === 0, 'the server has noticed the disconnect')
+    await eventually(async (see) => see(await count(waiting)) === 0, 'the server has noticed the disconnect')
     await lock.end()
     await expectNeitherThenBoth(location, () => count('SELECT count(*)::integer AS n FROM holdfast.jobs'))
   })

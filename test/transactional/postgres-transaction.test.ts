@@ -82,7 +82,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
     expect(client.listenerCount('drain')).toBe(1)
     await client.query('COMMIT')
     expect(client.listenerCount('drain')).toBe(0)
-    await eventually(() => ran.length === 20, 'all have run long before a poll')
+    await eventually((see) => see(ran.length) === 20, 'all have run long before a poll')
     await worker.stop()
   })
 
@@ -127,7 +127,7 @@ describe('enqueueTx in a PostgreSQL transaction', () => {
       }
     }
     await eventually(
-      async () => (await hf.stats()).counts.completed === committed.length,
+      async (see) => see((await hf.stats()).counts.completed) === committed.length,
       'all that was committed has run',
     )
     expect([...ran].sort((a, b) => a - b)).toEqual(committed)

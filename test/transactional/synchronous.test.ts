@@ -4,7 +4,7 @@ import { connect, defineJob, type Holdfast, handle, type JobHandle } from 'holdf
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { freshPath } from '../sqlite/support.ts'
-import { codeOf, rejection } from '../support/event.ts'
+import { codeOf, rejection, within } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { recordWarnings } from '../support/warnings.ts'
 
@@ -96,7 +96,7 @@ describe('enqueueTx on a better-sqlite3 Database', () => {
     const keeping = await connect(`sqlite:${path}`, { logger: silent, keepCompleted: 0 })
     const worker = await keeping.worker({ handlers: [handle(mail, () => 'sent')] })
     db.exec('BEGIN IMMEDIATE')
-    const result = keeping.enqueueTx(db, mail, { to: 'ada' }).then((job) => job.result({ timeout: '10s' }))
+    const result = keeping.enqueueTx(db, mail, { to: 'ada' }).then((job) => within(job.result(), 'the result'))
     result.catch(() => {})
     db.exec('COMMIT')
     expect(await codeOf(result)).toBe('RESULT_NOT_KEPT')

@@ -7,7 +7,6 @@ import { expect, onTestFinished, test } from 'vitest'
 
 const ROOT = join(import.meta.dirname, '../..')
 const FLAGS = '--declaration --strict --exactOptionalPropertyTypes --skipLibCheck --module nodenext --types node'
-const SLOW = { timeout: 120_000 }
 
 function expectToCompile(file: string, program: string): void {
   const cwd = mkdtempSync(join(tmpdir(), 'holdfast-project-'))
@@ -29,7 +28,7 @@ export async function run(text?: string, count?: number) {
 }
 `
 
-test.each(['app.mts', 'app.cts'])("the manual's setting lets %s pass undefined", SLOW, (file) => {
+test.each(['app.mts', 'app.cts'])("the manual's setting lets %s pass undefined", (file) => {
   const setting = /^declare module .*/m.exec(readFileSync(join(ROOT, 'docs/operations/installing.md'), 'utf8'))?.[0]
   expectToCompile(file, PASSES_UNDEFINED + setting)
 })
@@ -49,6 +48,6 @@ export const stream = hf.stream('a')
 export const worker = await hf.worker({ handlers })
 `
 
-test('a project can export definitions and handles without annotations', SLOW, () => {
+test('a project can export definitions and handles without annotations', () => {
   expectToCompile('app.mts', EXPORTS_VALUES)
 })

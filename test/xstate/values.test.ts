@@ -79,4 +79,4 @@ test('shared references are rejected or cut in a process with a small heap', asy
     ...Object.fromEntries(rejected.map((name) => [name, 'PAYLOAD_TOO_LARGE'])),
     ...{ result: 'stored', error: 'stored', reply: 'RESULT_NOT_KEPT', migrate: 'ENTITY_MISMATCH' },
   })
-}, 60_000)
+})

@@ -32,7 +32,7 @@ test('the type tests of machines compile with XState 5.19', () => {
     encoding: 'utf8',
   })
   expect({ stdout, status }).toEqual({ stdout: '', status: 0 })
-}, 90_000)
+})
 
 test('a machine of XState 5.19 runs jobs and promises', async () => {
   const double = defineJob<number, number>('double')

@@ -16,11 +16,11 @@ import { silent } from '../../support/silent.ts'
 import { durableChat } from './durable-chat.ts'
 import { plainChat } from './plain-chat.ts'
 import { COURSES, OPENINGS, planTurns, type Turn } from './plan.ts'
-import { TURN_MS } from './user.ts'
+import { ACROSS_KILL } from './user.ts'
 import { startWorkerProcess } from './worker-process.ts'
 
 const CASES = SDKS.flatMap((sdk) => PROVIDERS.map((provider) => ({ sdk, provider })))
-const timeout = COURSES.length * TURN_MS
+const timeout = COURSES.length * ACROSS_KILL.idleMs
 
 test.for(seeds(1))('chats equal the plain SDK although workers are killed (seed %i)', { timeout }, async (seed) => {
   requirePosix('SIGKILL')
@@ -48,12 +48,12 @@ test.for(seeds(1))('chats equal the plain SDK although workers are killed (seed 
       return killed.passed
     }
     const killAndRestart = async () => {
-      await eventually(() => places.length === CASES.length, 'the kill points', 2 * TURN_MS)
+      await eventually((see) => see(places.length) === CASES.length, 'the kill points', ACROSS_KILL)
       await worker.kill()
       expect(worker.countUncancelledJobs()).toBe(CASES.length)
       killed.open()
       const continued = places.filter((place) => place !== 'stop').length
-      await eventually(() => worker.countUncancelledJobs() === continued, 'the stops', TURN_MS)
+      await eventually((see) => see(worker.countUncancelledJobs()) === continued, 'the stops')
       await worker.restart()
     }
     const played = chats.map(async ({ turns, playPlain, playDurable, actions }) => {

@@ -5,7 +5,8 @@ import { eventually } from '../../support/event.ts'
 import { LAST_WORDS, stopsText, type Turn } from './plan.ts'
 
 export type Page = AbstractChat<UIMessage> & { disconnect?(): void }
-export const TURN_MS = 90_000
+/** A turn stands still until all other chats reach their kill points, and until the worker has restarted. */
+export const ACROSS_KILL = { idleMs: 90_000 }
 
 export function lastStepOf(messages: readonly UIMessage[]) {
   const parts = messages.at(-1)?.parts ?? []
@@ -62,13 +63,13 @@ export class User {
       await page.addToolApprovalResponse({ id: request.approval.id, approved, reason: 'My choice' })
       return false
     }
-    await eventually(respond, 'the answer', TURN_MS)
+    await eventually(respond, 'the answer', { ...ACROSS_KILL, progress: () => lastStepOf(this.page.messages) })
   }
 
   async stop({ course }: Turn): Promise<void> {
     this.actions.push(course)
     await this.page.stop()
-    await eventually(() => this.page.status === 'ready', 'the stop', TURN_MS)
+    await eventually((see) => see(this.page.status) === 'ready', 'the stop', ACROSS_KILL)
   }
 
   #begin({ opening, seed }: Turn, random: SeededRandom): Promise<void> {

@@ -142,10 +142,10 @@ export function differentialSuite({ harness }: SuiteContext): void {
       for (const text of questions) {
         faults.remaining = FAULTS_PER_QUESTION
         await page.sendMessage({ text })
-        await eventually(async () => {
+        await eventually(async (see) => {
           // The client of version 6 cannot remove withdrawn text, so the page of `chatResponse` reloads the message.
           if (api === 'chatResponse' && page.status === 'error') await page.resumeStream()
-          return page.status === 'ready'
+          return see(page.status) === 'ready'
         }, 'the answer')
       }
       expect(contentOf(page.messages)).toEqual(expected.messages)

@@ -5,7 +5,7 @@ import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postg
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { makeTables, PATIENT } from '../../postgres/support.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { closeIdleConnections, reusePoolConnections } from '../../support/reuse/connections.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import type { StoreUnderTest } from '../harness.ts'
@@ -49,7 +49,7 @@ export function postgresStore(): StoreUnderTest {
           named.searchParams.set('application_name', name)
           const sessions = () => server.query('SELECT pid FROM pg_stat_activity WHERE application_name = $1', [name])
           const isGone = async () => ((await sessions()).length === 0 ? true : undefined)
-          return { url: named.href, untilDrained: () => pollFor('the sessions of the child have ended', isGone) }
+          return { url: named.href, untilDrained: () => retryUntil(isGone, 'the sessions of the child have ended') }
         },
         damageState: async (jobId, state) => {
           await server.query('ALTER TABLE holdfast.job DROP CONSTRAINT IF EXISTS job_state_check')

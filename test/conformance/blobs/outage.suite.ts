@@ -31,7 +31,7 @@ export function outageSuite({ harness }: SuiteContext): void {
       handlers: [handle(task, (index, ctx) => writes[index as number]?.(ctx))],
     })
     // The fifth try of a write follows 750 ms of backoff.
-    await eventually(() => folder.calls.put >= 4 * writes.length + 1, 'the retries')
+    await eventually((see) => see(folder.calls.put) >= 4 * writes.length + 1, 'the retries')
     folder.fail(null)
     await Promise.all(jobs.map((job) => job.result()))
     for (const { id } of jobs) expect(await hf.attempts(id)).toHaveLength(1)

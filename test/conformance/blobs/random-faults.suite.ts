@@ -53,7 +53,7 @@ async function expectNoMissingValue(hf: Holdfast): Promise<void> {
 }
 
 export function randomFaultsSuite({ harness }: SuiteContext): void {
-  it.each(seeds(1))('loses no value and leaves no blob, with seed %i', { timeout: 120_000 }, async (seed) => {
+  it.each(seeds(1))('loses no value and leaves no blob, with seed %i', async (seed) => {
     const folder = new BlobFolder()
     const { url, transact } = harness().store
     const hf = await harness().connect({ blobs: folder.blobs, codec })
@@ -76,7 +76,7 @@ export function randomFaultsSuite({ harness }: SuiteContext): void {
       const { total, counts } = await hf.stats()
       return total === counts.completed + counts.dlq
     }
-    await eventually(hasDrained, 'the remaining jobs', 60_000)
+    await eventually(hasDrained, 'the remaining jobs', { progress: async () => (await hf.stats()).counts })
     await sweep(harness(), hf)
     await expectNoMissingValue(hf)
     expect(accepted.length).toBeGreaterThan(CRASHES)

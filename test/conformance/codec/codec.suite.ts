@@ -168,7 +168,7 @@ export function codecSuite({ capabilities, harness }: SuiteContext): void {
       if (kind === 'sub-job output') {
         await old.runUntilEmpty({ handlers })
         await runParts()
-        await eventually(async () => (await old.get(id))?.state === 'queued', 'the resumed caller')
+        await eventually(async (see) => see((await old.get(id))?.state) === 'queued', 'the resumed caller')
       }
       expect(await old.runUntilEmpty({ handlers })).toBe(1)
       await expectPostponed(old, id)

@@ -50,9 +50,9 @@ async function runWorkflow(hf: Holdfast, secret: Secret): Promise<void> {
     const subJob = await ctx.invoke('call', echo, secret('sub-job'))
     return [input, parents, step, subJob, await ctx.waitFor('go', { timeout: '1d' }), secret('output')]
   })
-  await eventually(async () => {
+  await eventually(async (see) => {
     await hf.runUntilEmpty({ handlers: [workflow, handle(echo, (input) => input)] })
-    return (await hf.get(job.id))?.state === 'completed'
+    return see((await hf.get(job.id))?.state) === 'completed'
   }, 'the workflow')
   const parents = [new Map([['binary', secret('binary input')]])]
   expect(await job.result()).toEqual([secret('input'), parents, ...['step', 'sub-job', 'signal', 'output'].map(secret)])
@@ -107,9 +107,9 @@ async function storeErrors(hf: Holdfast, secret: Secret): Promise<void> {
     throw new PermanentError(secret('error'), { code: 'DECLINED', cause: new Error(secret('cause')) })
   })
   const handlers = [failing, handle(echo, fail('sub-job error')), handle(strict, () => null)]
-  await eventually(async () => {
+  await eventually(async (see) => {
     await hf.runUntilEmpty({ handlers, queues: ['errors'] })
-    return (await hf.get(id))?.state === 'dlq'
+    return see((await hf.get(id))?.state) === 'dlq'
   }, 'the dead letter')
   const lastFailure = { code: 'DECLINED', message: secret('error'), cause: { message: secret('cause') } }
   expect((await hf.list({ queue: 'errors', type: 'task' })).jobs).toMatchObject([{ dlqCode: 'DECLINED', lastFailure }])

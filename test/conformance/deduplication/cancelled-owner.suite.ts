@@ -2,7 +2,7 @@
 import { defineJob, type EnqueueOptions, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import { HOUR } from '../../support/deduplication.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const sync = defineJob<string, string>('sync', { unique: () => 'k' })
@@ -22,7 +22,7 @@ export function cancelledOwnerSuite({ harness, capabilities }: SuiteContext): vo
     })
     await harness().worker(hf, { handlers: [handler], queues: ['default', 'ordered'], concurrency: 2, killGrace: '1m' })
     const old = await hf.enqueue(sync, 'old', options)
-    await pollFor('the old job', async () => calls.length > 0 || undefined)
+    await retryUntil(() => calls.length > 0, 'the old job')
     expect(await hf.cancel(old.id)).toBe('requested')
     return { hf, old, calls, stop }
   }
@@ -48,7 +48,7 @@ export function cancelledOwnerSuite({ harness, capabilities }: SuiteContext): vo
     const { id } = await hf.enqueue(sync, 'new', { delay: HOUR })
     expect(await hf.get(id)).toMatchObject({ state: 'waiting', followUpOf: old.id })
     stop()
-    await pollFor('the release', async () => (await hf.get(id))?.state === 'scheduled' || undefined)
+    await retryUntil(async (see) => see((await hf.get(id))?.state) === 'scheduled', 'the release')
     expect((await hf.enqueue(sync, 'later')).id).toBe(id)
   })
 
@@ -76,7 +76,7 @@ export function cancelledOwnerSuite({ harness, capabilities }: SuiteContext): vo
       const { hf, calls, stop } = await cancelRunning()
       await harness().store.transact?.((tx) => hf.enqueueTx(tx, sync, 'new'))
       stop()
-      await pollFor('the new job', async () => calls.includes('new') || undefined)
+      await retryUntil(() => calls.includes('new'), 'the new job')
       expect(calls).toEqual(['old', 'stopped', 'new'])
     })
 }

@@ -157,7 +157,7 @@ export function graphWarningsSuite({ harness }: SuiteContext): void {
       const parent = await hf.enqueue(parentJob, 1)
       const child = await hf.enqueue(childJob, null, { after: parent })
       await hf.runUntilEmpty({ handlers: [handle(parentJob, () => Promise.reject(new PermanentError('down')))] })
-      await eventually(async () => (await hf.get(child.id))?.state === 'cancelled', 'the child is cancelled')
+      await eventually(async (see) => see((await hf.get(child.id))?.state) === 'cancelled', 'the child is cancelled')
       await harness().advance(3_600_000)
       await hf.maintain()
       expect(await hf.get(child.id)).toBeNull()

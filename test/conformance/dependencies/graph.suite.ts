@@ -12,7 +12,7 @@ import {
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { codeOf, nextEvent } from '../../support/event.ts'
+import { codeOf, nextEvent, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -95,7 +95,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       const hf = await harness().connect({ wrap: slow })
       const page = await hf.enqueue(fetchPage, 'a')
       const child = await hf.enqueue(publish, 'b', { after: page })
-      expect((await errorOf(child.result({ timeout: '10s' }))).code).toBe('JOB_CANCELLED')
+      expect((await errorOf(within(child.result(), 'the result'))).code).toBe('JOB_CANCELLED')
     })
 
     it('rejects an unknown parent id before storing anything, and mentions retention', async () => {
@@ -294,7 +294,7 @@ export function graphSuite({ capabilities, harness }: SuiteContext): void {
       await hf.enqueueMany([...wide, ...chain])
       const expected = [...chain.map(({ input }) => input), ...wide.map(({ input }) => input)]
       expect(await run(hf)).toEqual(expected)
-    }, 120_000)
+    })
 
     it('lets a handler in a thread read its parents and enqueue dependent jobs', async () => {
       const hf = await harness().connect()

@@ -43,7 +43,7 @@ export function chatSuite({ harness }: SuiteContext): void {
     const { hf, route, page } = await serve({ ...NO_RETENTION, codec })
     for (const [index, text] of ['A', 'B'].entries()) {
       void page.sendMessage({ text })
-      await eventually(() => route.mock.settledResults[index]?.type === 'fulfilled', 'the response')
+      await eventually((see) => see(route.mock.settledResults[index]?.type) === 'fulfilled', 'the response')
     }
     const tab = openPage(sdk, route)
     void tab.resumeStream()
@@ -85,7 +85,7 @@ export function chatSuite({ harness }: SuiteContext): void {
     const accepted = results.flatMap((each) => (each.status === 'fulfilled' ? textMessage('user', each.value) : []))
     expect(accepted).toHaveLength(1)
     await harness().worker(hf, { handlers: [handlerOf(mockModel(() => []))] })
-    await eventually(async () => (await hf.list({ type: 'support' })).jobs.length === 0, 'the writes')
+    await eventually(async (see) => see((await hf.list({ type: 'support' })).jobs.length) === 0, 'the writes')
     expect((await hf.entity(support, 'one').state())?.messages).toEqual(accepted)
   })
 
@@ -114,10 +114,10 @@ export function chatSuite({ harness }: SuiteContext): void {
     }
     const other = await serve()
     void openPage(sdk, other.route, { id: 'other-chat' }).sendMessage({ text: 'Hi' })
-    await eventually(() => other.route.mock.settledResults[0]?.type === 'fulfilled', 'the backlog')
+    await eventually((see) => see(other.route.mock.settledResults[0]?.type) === 'fulfilled', 'the backlog')
     const { hf, route, page } = await serve({ wrap })
     void page.sendMessage({ text: 'A' })
-    await eventually(() => route.mock.settledResults[0]?.type === 'fulfilled', 'the response')
+    await eventually((see) => see(route.mock.settledResults[0]?.type) === 'fulfilled', 'the response')
     const answerId = String((await other.hf.entity(support, 'one').messages()).jobs[0]?.id)
     await hf.cancel(answerId)
     await expectTranscript(page, 'A')

@@ -249,7 +249,7 @@ export function entityRemovalSuite({ capabilities, harness }: SuiteContext): voi
       expect(await storedIds(hf)).toHaveLength(1)
       await old.stop()
       await Promise.all([harness().worker(hf, next), harness().worker(hf, next)])
-      await eventually(async () => (await hf.entities(entity)).keys.length === 0, 'the deletion')
+      await eventually(async (see) => see((await hf.entities(entity)).keys.length) === 0, 'the deletion')
       expect((await hf.list()).jobs.filter(({ entity }) => entity?.timer?.id === '$check')).toHaveLength(1)
     })
   })

@@ -204,7 +204,7 @@ export function entityTimersSuite({ harness }: SuiteContext): void {
       expect([await ref.state(), await timerJobs(hf)]).toEqual([['set', 'a', 'tick', 'b', 'tick', 'c', 'd'], []])
     })
 
-    it('takes two claims when it is overdue, however many other timers are', { timeout: 120_000 }, async () => {
+    it('takes two claims when it is overdue, however many other timers are', async () => {
       const acks: string[] = []
       const hf = await harness().connect({
         wrap: (backend) =>

@@ -126,9 +126,9 @@ export function lateHookSuite({ harness }: SuiteContext): void {
       const subJob = await claimOne(raw, { queues: ['parts'], leaseMs: 60 * MINUTE })
       await deployElsewhere(hf)
       await harness().advance(2 * MINUTE)
-      await eventually(async () => {
+      await eventually(async (see) => {
         await hf.maintain()
-        return (await hf.explain(id))?.hookJob?.state === 'pending'
+        return see((await hf.explain(id))?.hookJob?.state) === 'pending'
       }, 'the pending hook')
       expect(await runHooks(hf)).toEqual([])
       await hf.cancel(subJob.id, { force: true })

@@ -48,7 +48,7 @@ function trip({ detached = false, isAbandoned = false } = {}) {
     const outer = (await hf.get(inner))?.invokedBy ?? ''
     if (isAbandoned) {
       await hf.signal(inner, 'give up')
-      await eventually(async () => (await stateOf(hf, outer)) === 'completed', 'the agencies have completed')
+      await eventually(async (see) => see(await stateOf(hf, outer)) === 'completed', 'the agencies have completed')
     }
     return { id, ctx }
   }
@@ -127,7 +127,7 @@ export function hookOrderSuite({ harness }: SuiteContext): void {
       await admin.maintain()
       const early = await hookStateOf(admin, id)
       mayEnqueue.open()
-      await eventually(async () => (await hookStateOf(admin, id)) === 'queued', 'the hook job is enqueued')
+      await eventually(async (see) => see(await hookStateOf(admin, id)) === 'queued', 'the hook job is enqueued')
       expect([early, (await admin.list({ queue: 'parts' })).jobs[0]?.state]).toEqual(['pending', 'cancelled'])
     })
 

@@ -49,7 +49,7 @@ export function casesSuite(context: SuiteContext): void {
       })
       await harness().worker(hf, { handlers: [slow], lease: HEALTHY_LEASE_MS, reap: 50 })
       await harness().worker(await harness().connect(), { handlers: [slow], lease: HEALTHY_LEASE_MS, reap: 50 })
-      expect(await job.result({ timeout: '15s' })).toBe('done')
+      expect(await within(job.result(), 'the result')).toBe('done')
       expect(runs).toBe(1)
       expect(await hf.attempts(job.id)).toMatchObject([{ attempt: 1, outcome: 'succeeded' }])
     })
@@ -66,7 +66,7 @@ export function casesSuite(context: SuiteContext): void {
         const order: unknown[] = []
         const worker = { handlers: [handle(task, (n) => order.push(n))], reap: 50, lease: LEASE_MS, concurrency: 3 }
         await harness().worker(hf, worker)
-        await within(Promise.all(jobs.map((job) => job.result({ timeout: '10s' }))), 'all three', 12_000)
+        await within(Promise.all(jobs.map((job) => job.result())), 'all three')
         expect(order).toEqual([1, 2, 3])
         expect((await hf.stats()).counts).toMatchObject({ completed: 3, running: 0 })
       })
@@ -76,7 +76,7 @@ export function casesSuite(context: SuiteContext): void {
         const file = runFile()
         const jobs = await hf.enqueueMany(Array.from({ length: HELD }, (_, n) => ({ job: task, input: n })))
         const child = harness().spawn('work.mjs', String(DEAD_LEASE_MS), file.path, 'hold')
-        await eventually(() => file.runs().length === HELD, 'all are under way')
+        await eventually((see) => see(file.runs().length) === HELD, 'all are under way')
         await harness().killHolder(child, DEAD_LEASE_MS)
         await harness().worker(hf, {
           handlers: [handle(task, () => 'again')],
@@ -84,7 +84,7 @@ export function casesSuite(context: SuiteContext): void {
           reap: 50,
           lease: LEASE_MS,
         })
-        const results = await Promise.all(jobs.map((job) => job.result({ timeout: '10s' })))
+        const results = await Promise.all(jobs.map((job) => within(job.result(), 'the result')))
         expect(new Set(results)).toEqual(new Set(['again']))
       })
     }
@@ -105,7 +105,7 @@ export function casesSuite(context: SuiteContext): void {
       const jobs = [await hf.enqueue(task, true, keyed), await hf.enqueue(task, false, keyed)]
       await harness().worker(hf, options)
       await harness().worker(await harness().connect(), options)
-      await within(Promise.all(jobs.map((job) => job.result({ timeout: '15s' }))), 'both', 16_000)
+      await within(Promise.all(jobs.map((job) => job.result())), 'both')
       expect(together).toEqual([1, 1])
     })
 
@@ -117,7 +117,9 @@ export function casesSuite(context: SuiteContext): void {
       )
       const bad = await hf.enqueue(poison, { act: 'exit', code: 9 })
       const worker = await harness().worker(hf, { handlers: [inThread(poison, BEHAVIOUR)], concurrency: 2 })
-      await within(Promise.all(good.map((job) => job.result({ timeout: '20s' }))), 'the fifty', 25_000)
+      await within(Promise.all(good.map((job) => job.result())), 'the fifty', {
+        progress: async () => (await hf.stats()).counts,
+      })
       if ((await hf.get(bad.id))?.state !== 'dlq') await nextEvent(worker, 'dead')
       expect(await hf.get(bad.id)).toMatchObject({ state: 'dlq', attempts: 3 })
       for (const { failure } of await hf.attempts(bad.id)) expect(failure?.code).toBe('PANIC')
@@ -319,7 +321,7 @@ export function casesSuite(context: SuiteContext): void {
           if (reported === jobs) drained.open()
         })
       await hf.resume('default')
-      await within(drained.passed, 'all have ended', 60_000)
+      await within(drained.passed, 'all have ended', { progress: () => reported })
       expect((await hf.stats()).counts.completed).toBe(jobs)
 
       const ids = new Set<string>()
@@ -332,7 +334,7 @@ export function casesSuite(context: SuiteContext): void {
         if (ids.size === jobs / 2) observer = await harness().connect()
       } while (cursor !== null)
       expect(ids.size).toBe(jobs)
-    }, 90_000)
+    })
   })
 
   describe('errors', () => {

@@ -4,11 +4,11 @@
  */
 import { defineJob, type EnqueueOptions, type Holdfast } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { within } from '../../support/event.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<string>('task')
 const GOOD = 50
-const DEADLINE_MS = 60_000
 const LEASE_MS = 400
 
 interface Ended {
@@ -42,8 +42,10 @@ export function poisonSuite(context: SuiteContext): void {
         await harness().advance(LEASE_MS)
       }
     })()
-    await Promise.allSettled([...first, ...bad, ...rest].map((job) => job.result({ timeout: DEADLINE_MS })))
-    isOver = true
+    const results = Promise.allSettled([...first, ...bad, ...rest].map((job) => job.result()))
+    await within(results, 'all jobs finish', { progress: async () => (await hf.stats()).counts }).finally(() => {
+      isOver = true
+    })
     await harness().endChildren()
     await supervisor
     const idsOf = (jobs: typeof first): string[] => jobs.map(({ id }) => id)
@@ -60,32 +62,23 @@ export function poisonSuite(context: SuiteContext): void {
 
   describe('poison jobs', () => {
     // Guarantees: F11.
-    it(
-      'dead-letters a job after it crashes its process three times, and completes 50 jobs with three attempts each',
-      async () => {
-        const ended = await supervise(['exit'], { maxAttempts: 3 })
-        expect(ended.deaths).toBe(3)
-        // Jobs that ran next to the poison job lose attempts, recorded as crashes, but never their last attempt.
-        expect(Math.max(...(await attemptsOf(ended)))).toBe(3)
-        const [bad = ''] = ended.bad
-        expect(await ended.hf.get(bad)).toMatchObject({ state: 'dlq', dlqCode: 'MAX_ATTEMPTS_EXCEEDED', attempts: 3 })
-        for (const id of [bad, ...ended.good]) {
-          const lost = (await ended.hf.attempts(id)).filter(({ outcome }) => outcome !== 'succeeded')
-          for (const { outcome, failure } of lost)
-            expect([outcome, failure?.code]).toEqual(['crashed', 'LEASE_EXPIRED'])
-        }
-      },
-      DEADLINE_MS + 10_000,
-    )
+    it('dead-letters a job after it crashes its process three times, and completes 50 jobs with three attempts each', async () => {
+      const ended = await supervise(['exit'], { maxAttempts: 3 })
+      expect(ended.deaths).toBe(3)
+      // Jobs that ran next to the poison job lose attempts, recorded as crashes, but never their last attempt.
+      expect(Math.max(...(await attemptsOf(ended)))).toBe(3)
+      const [bad = ''] = ended.bad
+      expect(await ended.hf.get(bad)).toMatchObject({ state: 'dlq', dlqCode: 'MAX_ATTEMPTS_EXCEEDED', attempts: 3 })
+      for (const id of [bad, ...ended.good]) {
+        const lost = (await ended.hf.attempts(id)).filter(({ outcome }) => outcome !== 'succeeded')
+        for (const { outcome, failure } of lost) expect([outcome, failure?.code]).toEqual(['crashed', 'LEASE_EXPIRED'])
+      }
+    })
 
-    it(
-      'costs other jobs at most two crashes per poison job, including one that crashes in a thread',
-      async () => {
-        const ended = await supervise(['crash', 'exit'], { maxAttempts: 5, maxCrashes: 5 })
-        expect(Math.max(...(await attemptsOf(ended)))).toBeLessThanOrEqual(5)
-        for (const id of ended.bad) expect(await ended.hf.get(id)).toMatchObject({ state: 'dlq', attempts: 3 })
-      },
-      DEADLINE_MS + 10_000,
-    )
+    it('costs other jobs at most two crashes per poison job, including one that crashes in a thread', async () => {
+      const ended = await supervise(['crash', 'exit'], { maxAttempts: 5, maxCrashes: 5 })
+      expect(Math.max(...(await attemptsOf(ended)))).toBeLessThanOrEqual(5)
+      for (const id of ended.bad) expect(await ended.hf.get(id)).toMatchObject({ state: 'dlq', attempts: 3 })
+    })
   })
 }

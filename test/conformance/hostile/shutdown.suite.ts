@@ -174,10 +174,13 @@ export function shutdownSuite({ harness }: SuiteContext): void {
       const worker = await hf.worker({ handlers: [handle(task, () => 1)], lease: '10m', poll: 20 })
       link.cut()
       const job = await hf.enqueue(task, 1)
-      await eventually(async () => (await hf.get(job.id))?.state === 'running', 'a claim whose answer is lost has it')
+      await eventually(
+        async (see) => see((await hf.get(job.id))?.state) === 'running',
+        'a claim whose answer is lost has it',
+      )
       await within(worker.stop({ deadline: 0 }), 'stop')
       link.mend()
-      await eventually(async () => (await hf.get(job.id))?.state === 'queued', 'it is back')
+      await eventually(async (see) => see((await hf.get(job.id))?.state) === 'queued', 'it is back')
       expect(await hf.get(job.id)).toMatchObject({ attempts: 0 })
     })
 

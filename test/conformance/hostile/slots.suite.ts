@@ -59,7 +59,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         expect(lost).toEqual([
           { jobId: first.id, type: 'isolated', attempt: 1, where: 'thread', workerId: worker.id, lostSlots: 1 },
         ])
-        await eventually(async () => (await hf.get(first.id))?.state === 'dlq', 'the attempt is over')
+        await eventually(async (see) => see((await hf.get(first.id))?.state) === 'dlq', 'the attempt is over')
         expect((await hf.get(first.id))?.lastFailure).toMatchObject({ code: 'TIMEOUT' })
         expect((await hf.health()).claiming).toMatchObject({ ok: true, lostSlots: 1 })
         const others = await Promise.all([1, 2, 3].map((value) => hf.enqueue(isolated, { act: 'echo', value })))
@@ -78,7 +78,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         first.wake()
         expect(await waiting.result()).toBe('at last')
         second.wake()
-        await eventually(() => worker.lostSlots === 0, 'all are back')
+        await eventually((see) => see(worker.lostSlots) === 0, 'all are back')
         expect(recovered.map(({ jobId }) => jobId)).toEqual([first.id, second.id])
         expect((await hf.health()).ok).toBe(true)
       })
@@ -121,7 +121,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         }
         await eventually(async () => (await begun()).length === 1, 'one runs')
         worker.addSlot()
-        await eventually(async () => (await begun()).length === 2, 'both run')
+        await eventually(async (see) => see((await begun()).length) === 2, 'both run')
         const removed = worker.removeSlot()
         for (const { id } of jobs) await hf.cancel(id)
         expect(await within(removed, 'removeSlot')).toBe(1)
@@ -130,7 +130,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       it('is killed in an endless loop when the worker stops, and its job is released', async () => {
         const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })])
         const job = await hf.enqueue(isolated, { act: 'loopBeginning' })
-        await eventually(async () => (await hf.get(job.id))?.progress === 'begun', 'it loops')
+        await eventually(async (see) => see((await hf.get(job.id))?.progress) === 'begun', 'it loops')
         await within(worker.stop({ deadline: 0 }), 'stop')
         expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
       })
@@ -148,7 +148,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
         // Abandoned inline handlers hold memory but no thread, so the worker stays healthy.
         expect((await hf.health()).claiming).toMatchObject({ ok: true, lostSlots: 3 })
         end.open()
-        await eventually(() => worker.lostSlots === 0, 'all have ended')
+        await eventually((see) => see(worker.lostSlots) === 0, 'all have ended')
         for (const { id } of jobs) expect(await hf.get(id)).toMatchObject({ state: 'dlq', attempts: 1 })
       })
     })

@@ -183,7 +183,7 @@ export function startsSuite({ harness }: SuiteContext): void {
           // The thread or process is still loading the module, so this job has to wait too.
           const cancelled = nextEvent(worker, 'cancelled')
           const unwanted = await hf.enqueue(contract, 'unwanted')
-          await eventually(async () => (await hf.get(unwanted.id))?.state === 'running', 'it is claimed')
+          await eventually(async (see) => see((await hf.get(unwanted.id))?.state) === 'running', 'it is claimed')
           await hf.cancel(unwanted.id)
           expect(await cancelled).toMatchObject({ jobId: unwanted.id })
 

@@ -1,7 +1,7 @@
 /** Tests deleting jobs by id, or by state and age. */
 import { defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { codeOf } from '../../support/event.ts'
+import { codeOf, within } from '../../support/event.ts'
 import { claim, claimOne, complete, definition, put, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -65,7 +65,7 @@ export function removeSuite({ harness }: SuiteContext): void {
       const hf = await harness().connect()
       const other = await harness().connect()
       const { id } = await hf.enqueue(task, 1, { delay: '1h' })
-      const waiting = [hf, other].map((client) => codeOf(client.result(id, { timeout: '10s' })))
+      const waiting = [hf, other].map((client) => codeOf(within(client.result(id), 'the result')))
       // Let both clients poll once first. Otherwise they would report JOB_NOT_FOUND.
       await Promise.all([hf, other].map((client) => codeOf(client.result(id, { timeout: 1 }))))
       await hf.remove(id)

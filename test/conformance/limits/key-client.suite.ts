@@ -1,7 +1,7 @@
 /** Tests fairness, key limits and timed pauses through the public API, with real workers. */
 import { defineJob, type Holdfast, handle, inThread } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { eventually, gate } from '../../support/event.ts'
+import { eventually, gate, within } from '../../support/event.ts'
 import { claimUpTo, HOUR, QUEUE } from '../../support/keys.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -59,7 +59,7 @@ function workerTests({ harness }: SuiteContext): void {
     await eventually(async () => started.b === 150 && (await hf.stats()).counts.running === 0, 'all jobs of b')
     expect(started.a).toBe(atPause)
     await hf.resume(QUEUE, { key: 'a' })
-    await eventually(() => started.a === 150, 'all jobs of a')
+    await eventually((see) => see(started.a) === 150, 'all jobs of a')
     expect([...attempts]).toEqual([1])
   })
 
@@ -90,7 +90,7 @@ function workerTests({ harness }: SuiteContext): void {
       const before = harness().now()
       await block(hf)
       await harness().worker(hf, { handlers: [handle(call, () => harness().now())], poll: '1h' })
-      const startedAt = await Promise.all(jobs.map(({ id }) => hf.result<number>(id, { timeout: '10s' })))
+      const startedAt = await Promise.all(jobs.map(({ id }) => within(hf.result<number>(id), 'the result')))
       expect(Math.max(...startedAt) - before).toBeGreaterThanOrEqual(195)
     })
   }
@@ -104,7 +104,7 @@ function workerTests({ harness }: SuiteContext): void {
     const { started, handlers } = recorder()
     await harness().worker(hf, { handlers, poll: '1h' })
     const completed = (count: number) =>
-      eventually(async () => (await hf.stats()).counts.completed === count, `${count} completed jobs`)
+      eventually(async (see) => see((await hf.stats()).counts.completed) === count, `${count} completed jobs`)
     await completed(1)
     await other.resume(QUEUE, { key: 'resumed' })
     await completed(2)
@@ -121,7 +121,7 @@ function workerTests({ harness }: SuiteContext): void {
     const job = await hf.enqueue(call, { tenant: null })
     await harness().worker(hf, { handlers: [handle(call, () => 'done')], poll: '1h' })
     await hf.pause(QUEUE, { for: 100 })
-    expect(await job.result({ timeout: '10s' })).toBe('done')
+    expect(await within(job.result(), 'the result')).toBe('done')
   })
 
   it('applies a key pause to resumed, dependent, updated and replayed jobs in a fair queue', async () => {
@@ -273,7 +273,7 @@ function apiTests({ harness, capabilities }: SuiteContext): void {
     expect((await hf.stats('orders')).queues[0]?.paused).toBe(false)
     await hf.pause('orders', { for: 200 })
     await harness().worker(hf, { handlers, poll: '1h' })
-    expect(await job.result({ timeout: '10s' })).toBe('a')
+    expect(await within(job.result(), 'the result')).toBe('a')
   })
 }
 

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { LimitChange, LimitTake } from '#dist/src/backends/protocol/index.js'
 import { changeLimit, parseLimitState } from '#dist/src/backends/shared/named-limit.js'
 import { SeededRandom } from '../../simulation/random.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import takeTwice from '../../support/handlers/takes.mjs'
 import { HOUR } from '../../support/keys.ts'
 import { seeds } from '../../support/seeds.ts'
@@ -13,7 +14,6 @@ const api = defineLimit('api', [{ limit: 10, per: '1h' }])
 const call = defineJob('call')
 const TAKES = new URL('../../support/handlers/takes.mjs', import.meta.url)
 const TIMED_OUT = { code: 'LIMIT_TIMEOUT' }
-const WAIT = { timeout: 20_000 }
 
 export function namedLimitsSuite(context: SuiteContext): void {
   describe('named limits', () => clientTests(context))
@@ -66,7 +66,7 @@ function clientTests({ harness }: SuiteContext): void {
     const hf = await harness().connect()
     const job = await hf.enqueue(call, null, { maxAttempts: 1 })
     await harness().worker(hf, { handlers: [handler()], concurrency: 1 })
-    await expect.poll(() => hf.get(job.id), WAIT).toMatchObject({ state: 'scheduled', attempts: 0 })
+    await expectEventually(() => hf.get(job.id)).toMatchObject({ state: 'scheduled', attempts: 0 })
     expect(await hf.explain(job.id)).toMatchObject({
       limit: { name: 'api', cost: 7, waiting: 7, windows: [{ used: 6 }] },
       summary: expect.stringContaining("waiting for 7 units of the limit 'api'"),

@@ -41,9 +41,9 @@ export function policyWorkerSuite(context: SuiteContext): void {
       }))
       await hf.enqueueMany(entries)
       await Promise.all(clients.map((client) => harness().worker(client, { handlers: [handler], concurrency: 4 })))
-      await eventually(() => done === 60, 'all jobs')
+      await eventually((see) => see(done) === 60, 'all jobs')
       expect(most).toBeLessThanOrEqual(3)
-      await eventually(async () => (await hf.stats()).counts.completed === 60, 'all settled')
+      await eventually(async (see) => see((await hf.stats()).counts.completed) === 60, 'all settled')
       expect(await hf.policy('default')).toMatchObject({ inFlight: 0, parked: 0, fullKeys: [] })
     })
 
@@ -77,8 +77,8 @@ export function policyWorkerSuite(context: SuiteContext): void {
       for (const [index, job] of held.entries()) {
         await eventually(isIdle, 'the worker to wait')
         expect(await sendAck(raw, complete(job))).toBe('applied')
-        await eventually(() => ran.length === index + 1, `a job of ${job.queue}`)
-        await eventually(async () => (await hf.stats(job.queue)).counts.completed === 2, 'its end')
+        await eventually((see) => see(ran.length) === index + 1, `a job of ${job.queue}`)
+        await eventually(async (see) => see((await hf.stats(job.queue)).counts.completed) === 2, 'its end')
       }
       expect(ran).toEqual(queues)
     })
@@ -123,7 +123,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
       })
       await hf.enqueueMany(Array.from({ length: 60 }, (_, input) => ({ job: task, input })))
       await harness().worker(hf, { handlers: [handler], concurrency: 3 })
-      await eventually(() => done === 60, 'all jobs')
+      await eventually((see) => see(done) === 60, 'all jobs')
       expect(Math.max(...asked)).toBeLessThanOrEqual(3)
     })
 
@@ -216,7 +216,7 @@ export function policyWorkerSuite(context: SuiteContext): void {
     const enqueue = (hf: Holdfast, count: number) =>
       hf.enqueueMany(numbers(count).map((input) => ({ job: task, input })))
     const nothingRuns = (hf: Holdfast) =>
-      eventually(async () => (await hf.stats()).counts.running === 0, 'every job is finished or released')
+      eventually(async (see) => see((await hf.stats()).counts.running) === 0, 'every job is finished or released')
 
     /** Starts a worker that prefetches, and pauses its queue under load. Returns how many jobs started after the pause. */
     async function pauseUnderLoad(hf: Holdfast, pause: () => Promise<unknown>): Promise<number> {

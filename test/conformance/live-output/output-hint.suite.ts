@@ -39,10 +39,10 @@ export function outputHintSuite({ harness }: SuiteContext): void {
       )
       for (const [name, write] of Object.entries(WRITES)) {
         const expected = hints + HINTS
-        await eventually(async () => {
+        await eventually(async (see) => {
           end += 1
           job = await write(writer, job, end)
-          return hints >= expected
+          return see(hints) >= expected
         }, `hints after ${name}`)
       }
     })

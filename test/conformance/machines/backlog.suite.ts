@@ -124,7 +124,7 @@ export function backlogSuite({ harness }: SuiteContext): void {
     expect([await cancel.result(), calls]).toMatchObject([{ value: 'cancelled' }, 1])
   })
 
-  it('keeps the time between waiting events when a loop skips to the present', { timeout: 120_000 }, async () => {
+  it('keeps the time between waiting events when a loop skips to the present', async () => {
     const machine = setup({}).createMachine({
       initial: 'polling',
       states: {
@@ -189,7 +189,7 @@ export function backlogSuite({ harness }: SuiteContext): void {
   })
 
   // Guarantees: Y11
-  it.each(seeds(2))('ends as in XState, with the same promises called: seed %i', { timeout: 120_000 }, async (seed) => {
+  it.each(seeds(2))('ends as in XState, with the same promises called: seed %i', async (seed) => {
     const random = new SeededRandom(seed)
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const [service, referenceService] = [await startService(), await startService()]

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { fromPromise } from 'xstate'
 import { HOUR } from '../../support/deduplication.ts'
 import { ERRAND_MODULE, errand, hangingTask, logWhenIdle, startErrand, taskIn } from '../../support/errand.ts'
-import { eventually, gate } from '../../support/event.ts'
+import { eventually, gate, within } from '../../support/event.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const keyed = defineMachine('errand', errand.machine, { concurrencyKey: () => 'tenant' })
@@ -54,7 +54,7 @@ export function eventSlotSuite({ harness }: SuiteContext): void {
       await hanging.send({ type: 'STOP' })
       await taskIn(hf, 'cancelled')
       expect(await logWhenIdle(surplus)).toEqual(['DECLINED'])
-      await eventually(async () => (await hf.get(id))?.state === 'completed', 'the plain job')
+      await eventually(async (see) => see((await hf.get(id))?.state) === 'completed', 'the plain job')
     })
 
     it('fires timers, and skips a paused key', async () => {
@@ -71,7 +71,10 @@ export function eventSlotSuite({ harness }: SuiteContext): void {
       const task = await hangingTask(hf)
       const { id } = await paused.start()
       await harness().advance(10_000)
-      await waiting.waitFor((snapshot) => snapshot.matches('ended'), { timeout: '15s' })
+      await within(
+        waiting.waitFor((snapshot) => snapshot.matches('ended')),
+        'the final state',
+      )
       expect([(await hf.get(id))?.state, (await hf.get(task))?.state]).toEqual(['queued', 'running'])
       await hf.cancel(task)
     })
@@ -87,7 +90,10 @@ export function eventSlotSuite({ harness }: SuiteContext): void {
       const keys = ['a', 'b', 'c', 'd']
       for (const key of keys) await startErrand(hf, key, key)
       const run = hf.runUntilEmpty({ handlers: [handleMachine(errand, { actors: { work } })], concurrency: 1 })
-      await eventually(async () => (await hf.list({ state: 'scheduled' })).jobs.length === 3, 'postponed promises')
+      await eventually(
+        async (see) => see((await hf.list({ state: 'scheduled' })).jobs.length) === 3,
+        'postponed promises',
+      )
       expect(started).toEqual(['a'])
       first.open()
       await run

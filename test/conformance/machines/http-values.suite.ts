@@ -8,6 +8,7 @@ import { encryption } from 'holdfast/encryption'
 import { durableActor, fromJob, handleMachine, type MachineDefinition } from 'holdfast/xstate'
 import { expect, it, onTestFinished } from 'vitest'
 import { logWhenIdle, startErrand, withWork } from '../../support/errand.ts'
+import { within } from '../../support/event.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const PAYMENT_MODULE = new URL('../../support/handlers/machines/payment.mjs', import.meta.url)
@@ -49,7 +50,10 @@ export function httpValuesSuite({ harness }: SuiteContext): void {
     const pay = async (client: string, path: string) => {
       const actor = durableActor(hf, payment, client + path)
       await actor.start({ client, url: origin + path })
-      const { value, context } = await actor.waitFor(({ status }) => status !== 'active', { timeout: '20s' })
+      const { value, context } = await within(
+        actor.waitFor(({ status }) => status !== 'active'),
+        'the final state',
+      )
       return [value, context.result]
     }
     const results = await Promise.all([

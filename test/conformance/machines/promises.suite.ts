@@ -266,7 +266,7 @@ export function promisesSuite({ harness }: SuiteContext): void {
       'the job',
     )
     await actor.send({ type: 'STOP' })
-    await eventually(async () => (await hf.get(id))?.state === 'cancelled', 'the cancellation')
+    await eventually(async (see) => see((await hf.get(id))?.state) === 'cancelled', 'the cancellation')
     expect(await logWhenIdle(actor)).toEqual([])
   })
 }

@@ -78,7 +78,7 @@ export function dashboardSuite({ harness, capabilities }: SuiteContext): void {
         if (isBad) throw new PermanentError('refused')
       }
       const worker = await hf.worker({ handlers: [handle(send, refuse)] })
-      await eventually(async () => (await hf.stats('mail')).counts.completed === 2, 'two jobs have completed')
+      await eventually(async (see) => see((await hf.stats('mail')).counts.completed) === 2, 'two jobs have completed')
       await eventually(async () => (await hf.stats('mail')).counts.dlq === 1, 'one job is dead-lettered')
       await worker.stop()
       await hf.pause('mail')

@@ -7,8 +7,8 @@ import { createMachine, fromPromise } from 'xstate'
 import type { Overview } from '#dist/src/dashboard/api.js'
 import { byFirstCause } from '#dist/src/dashboard/cause-groups.js'
 import type { Causes } from '#dist/src/dashboard/job-api.js'
+import { retryUntil } from '../../support/event.ts'
 import { checkedHealth } from '../../support/health.ts'
-import { pollFor } from '../../support/poll.ts'
 import { announce, claimOne, heartbeatOf, put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -18,8 +18,9 @@ export function findingsSuite({ harness }: SuiteContext): void {
     const dashboard = (await harness().connect()).dashboard({ authorize: () => user })
     const get = async <Reply>(path: string) =>
       (await (await dashboard(new Request(`http://localhost/api/${path}`))).json()) as Reply
-    const { causes } = await pollFor('the scan', () =>
-      get<Causes>('causes').then((reply) => (reply.isOver ? reply : undefined)),
+    const { causes } = await retryUntil(
+      () => get<Causes>('causes').then((reply) => (reply.isOver ? reply : undefined)),
+      'the scan',
     )
     const findings = async (kind: string, path = 'overview') =>
       (await get<Overview>(path)).verdicts.filter((each) => each.kind === kind)
@@ -45,7 +46,7 @@ export function findingsSuite({ harness }: SuiteContext): void {
         handle(cleanUp, () => fail('no such file')),
       ],
     })
-    await pollFor('the hook fails', async () => (await hf.list({ state: 'dlq', queue: 'hooks' })).jobs[0])
+    await retryUntil(async () => (await hf.list({ state: 'dlq', queue: 'hooks' })).jobs[0], 'the hook fails')
     await worker.stop()
     const { groups } = await openDashboard()
     expect(groups).toMatchObject([{ types: ['resize'], count: 1, total: 4 }])
@@ -84,7 +85,7 @@ export function findingsSuite({ harness }: SuiteContext): void {
       const worker = await hf.worker({ handlers })
       const actor = durableActor(hf, order, 'order-17')
       await actor.start()
-      const { id } = await pollFor('the dead letter', async () => (await hf.list({ state: 'dlq' })).jobs[0])
+      const { id } = await retryUntil(async () => (await hf.list({ state: 'dlq' })).jobs[0], 'the dead letter')
       await (await actor.send({ type: 'IGNORED' })).result()
       expect(await (await openDashboard()).findings('machine_stuck')).toMatchObject([{ level: 'bad', jobId: id }])
       await (await actor.send({ type: 'CLOSE' })).result()
@@ -102,7 +103,7 @@ export function findingsSuite({ harness }: SuiteContext): void {
       heartbeatOf('worker-a', { types: [type, 'other'], concurrency: 4, running: 1, limitedHandlers }),
     ])
     const { findings } = await openDashboard()
-    const found = await pollFor('the finding', async () => (await findings('resource_shortage'))[0])
+    const found = await retryUntil(async () => (await findings('resource_shortage'))[0], 'the finding')
     expect(found).toMatchObject({ jobId: id, text: expect.stringContaining('for gpu') })
   })
 
@@ -124,7 +125,7 @@ export function findingsSuite({ harness }: SuiteContext): void {
     expect(warnings).toMatchObject([{ level: 'bad', text: expect.stringMatching(/expired 6\d min ago/) }])
     expect((await checkedHealth(hf)).problems).toEqual([])
     const expected = [{ ...warnings[0], text: expect.any(String) }]
-    expect(await pollFor('explain has warnings', async () => (await hf.explain(id))?.warnings)).toEqual(expected)
+    expect(await retryUntil(async () => (await hf.explain(id))?.warnings, 'explain has warnings')).toEqual(expected)
     expect(await overviewFor({ queues: ['default'] })).toMatchObject(expected)
     expect(await overviewFor({ queues: ['other'] })).toEqual([])
     expect((await hf.maintain()).reaped).toBe(1)

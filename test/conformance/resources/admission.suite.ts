@@ -51,7 +51,7 @@ export function admissionSuite({ harness }: SuiteContext): void {
     const resourcesByType = Object.fromEntries(held.running.map(({ type, resources }) => [type, resources]))
     expect(resourcesByType).toEqual({ big: { cpu: 4 }, small: { cpu: 1 }, mail: {} })
     await held.finish('small')
-    await eventually(() => held.started.length === 5, 'the next small job')
+    await eventually((see) => see(held.started.length) === 5, 'the next small job')
     await held.finish('big')
     await held.until('big', 'small', 'small', 'mail')
     held.finishAll()
@@ -122,7 +122,7 @@ export function admissionSuite({ harness }: SuiteContext): void {
       if (!held.types.includes('big')) await held.replaceOldest()
       return false
     }
-    await eventually(hasBigJobStarted, 'the big job starts', 20_000)
+    await eventually(hasBigJobStarted, 'the big job starts')
     expect(held.types).toEqual(['big'])
     await held.finish('big')
     await held.until(...times(4, 'small'))
@@ -162,7 +162,7 @@ export function admissionSuite({ harness }: SuiteContext): void {
     while (held.started.length < 14) await held.replaceOldest()
     expect(held.started.map(({ type }) => type)).toEqual(times(14, 'small'))
     held.finishAll()
-    await eventually(() => held.started.at(-1)?.type === 'big', 'the big job starts')
+    await eventually((see) => see(held.started.at(-1)?.type) === 'big', 'the big job starts')
   })
 
   it('keeps running short jobs while a big job has to wait for a long one', async () => {
@@ -313,7 +313,7 @@ export function admissionSuite({ harness }: SuiteContext): void {
     await held.finish('mail')
     await resized
     await held.finish('mail')
-    await eventually(async () => (await hf.stats()).counts.completed === 3, 'three jobs are completed')
+    await eventually(async (see) => see((await hf.stats()).counts.completed) === 3, 'three jobs are completed')
     await held.until('mail')
     expect((await hf.stats()).counts).toMatchObject({ running: 1, queued: 4 })
   })

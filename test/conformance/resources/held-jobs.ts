@@ -32,9 +32,7 @@ export class HeldJobs {
   /** Waits until exactly the attempts of these types are running. */
   async until(...types: readonly string[]): Promise<void> {
     const expected = types.toSorted().join()
-    await eventually(() => this.types.join() === expected, `running jobs: ${expected}`).catch((error: Error) => {
-      throw new Error(`${error.message}; found ${this.types}`)
-    })
+    await eventually((see) => see(this.types.join()) === expected, `running jobs: ${expected}`)
   }
 
   /** Ends the oldest running attempt of a type, once there is one. */
@@ -49,7 +47,7 @@ export class HeldJobs {
   async replaceOldest(): Promise<boolean> {
     const startedCount = this.started.length
     this.running[0]?.finish()
-    return eventually(() => this.started.length > startedCount, 'a refill', REFILL_MS).catch(() => false)
+    return eventually(() => this.started.length > startedCount, 'a refill', { idleMs: REFILL_MS }).catch(() => false)
   }
 
   finishAll(): void {

@@ -72,7 +72,7 @@ export function modelsSuite({ harness }: SuiteContext): void {
     folder.create('loaded')
     await eventually(() => !isFirstClaimDue, 'a claim names the model')
     await (await hf.enqueue(other, {})).result()
-    await eventually(() => count('teardown other') === count('setup other'), 'a longer idle timeout has passed')
+    await eventually((see) => see(count('teardown other')) === count('setup other'), 'a longer idle timeout has passed')
     expect(count('teardown faces')).toBe(1)
     await held.finish('mail')
     expect(await job?.result()).toHaveProperty('copy')

@@ -135,88 +135,82 @@ async function startModelNode(harness: Harness, random: SeededRandom) {
 
 export function randomLoadSuite({ harness }: SuiteContext): void {
   // Guarantees: W15, W17.
-  it.each(seeds(2))(
-    'never overbooks a worker and starves no job (seed %i)',
-    async (seed) => {
-      const random = new SeededRandom(seed)
-      const problems: string[] = []
-      const hf = await harness().connect()
-      const start = () => startNode(harness(), random, problems)
-      const nodes = [await start(), await start()]
-      const ids: string[] = []
-      const cancelled = new Set<string>()
-      const running = (): HeldAttempt[] => nodes.flatMap(({ held }) => held.running)
-      for (let step = 1; step <= STEPS; step += 1) {
-        const [index, dice, which] = [random.integer(0, 1), random.next(), random.next()]
-        const attempt = running()[Math.floor(which * running().length)]
-        const job = definitionOf(random.pick([...TYPES, 'thumbnail', 'embed']))
-        ids.push((await hf.enqueue(job, step, { priority: random.pick([0, 0, 0, 5]) })).id)
-        if (step % 100 === 0) {
-          await nodes[index]?.crash()
-          await harness().advance(2 * LEASE_MS)
-          nodes[index] = await start()
-        } else if (dice < 0.06) nodes[index]?.resize(randomSize(random))
-        else if (dice < 0.14) {
-          const id = (dice < 0.1 ? attempt?.ids[0] : undefined) ?? ids[Math.floor(which * ids.length)] ?? ''
-          cancelled.add(id)
-          await hf.cancel(id)
-        } else attempt?.finish(dice < 0.25 ? new Error('failed') : undefined)
-      }
+  it.each(seeds(2))('never overbooks a worker and starves no job (seed %i)', async (seed) => {
+    const random = new SeededRandom(seed)
+    const problems: string[] = []
+    const hf = await harness().connect()
+    const start = () => startNode(harness(), random, problems)
+    const nodes = [await start(), await start()]
+    const ids: string[] = []
+    const cancelled = new Set<string>()
+    const running = (): HeldAttempt[] => nodes.flatMap(({ held }) => held.running)
+    for (let step = 1; step <= STEPS; step += 1) {
+      const [index, dice, which] = [random.integer(0, 1), random.next(), random.next()]
+      const attempt = running()[Math.floor(which * running().length)]
+      const job = definitionOf(random.pick([...TYPES, 'thumbnail', 'embed']))
+      ids.push((await hf.enqueue(job, step, { priority: random.pick([0, 0, 0, 5]) })).id)
+      if (step % 100 === 0) {
+        await nodes[index]?.crash()
+        await harness().advance(2 * LEASE_MS)
+        nodes[index] = await start()
+      } else if (dice < 0.06) nodes[index]?.resize(randomSize(random))
+      else if (dice < 0.14) {
+        const id = (dice < 0.1 ? attempt?.ids[0] : undefined) ?? ids[Math.floor(which * ids.length)] ?? ''
+        cancelled.add(id)
+        await hf.cancel(id)
+      } else attempt?.finish(dice < 0.25 ? new Error('failed') : undefined)
+    }
 
-      // Thumbnails now arrive as fast as attempts end, and attempts end one at a time.
-      const thumbnail = definitionOf('thumbnail')
-      await hf.enqueueMany(Array.from({ length: 30 }, () => ({ job: thumbnail, input: 0 })))
-      const unfinished = [...ids]
-      const endOneAttempt = async (): Promise<boolean> => {
-        const [oldest] = random.pick(nodes).held.running
-        oldest?.finish()
-        if (oldest?.type === 'thumbnail') await hf.enqueue(thumbnail, 0)
-        for (let id = unfinished[0]; id !== undefined; id = unfinished[0]) {
-          const state = (await hf.get(id))?.state
-          if (state !== 'completed' && !(state === 'cancelled' && cancelled.has(id))) return false
-          unfinished.shift()
-        }
-        return true
+    // Thumbnails now arrive as fast as attempts end, and attempts end one at a time.
+    const thumbnail = definitionOf('thumbnail')
+    await hf.enqueueMany(Array.from({ length: 30 }, () => ({ job: thumbnail, input: 0 })))
+    const unfinished = [...ids]
+    const endOneAttempt = async (): Promise<boolean> => {
+      const [oldest] = random.pick(nodes).held.running
+      oldest?.finish()
+      if (oldest?.type === 'thumbnail') await hf.enqueue(thumbnail, 0)
+      for (let id = unfinished[0]; id !== undefined; id = unfinished[0]) {
+        const state = (await hf.get(id))?.state
+        if (state !== 'completed' && !(state === 'cancelled' && cancelled.has(id))) return false
+        unfinished.shift()
       }
-      await eventually(endOneAttempt, 'all jobs finish', 100_000).catch(async (error: Error) => {
+      return true
+    }
+    await eventually(endOneAttempt, 'all jobs finish', { progress: () => unfinished.length }).catch(
+      async (error: Error) => {
         throw new Error(`${error.message}: ${(await hf.explain(unfinished[0] ?? ''))?.summary}`)
-      })
-      expect(problems).toEqual([])
-      const startedTypes = new Set(nodes.flatMap(({ held }) => held.started.map(({ type }) => type)))
-      expect([...startedTypes].sort()).toEqual(TYPES.toSorted())
-    },
-    120_000,
-  )
+      },
+    )
+    expect(problems).toEqual([])
+    const startedTypes = new Set(nodes.flatMap(({ held }) => held.started.map(({ type }) => type)))
+    expect([...startedTypes].sort()).toEqual(TYPES.toSorted())
+  })
 
   // Guarantees: W15, W16, W17.
-  it.each(seeds(1))(
-    'keeps the models of two workers within their budgets (seed %i)',
-    async (seed) => {
-      const random = new SeededRandom(seed)
-      const hf = await harness().connect()
-      const nodes = [await startModelNode(harness(), random), await startModelNode(harness(), random)]
-      const ids: string[] = []
-      const cancelled = new Set<string>()
-      for (let step = 0; step < MODEL_STEPS; step += 1) {
-        const [input, options] = [{ ms: random.integer(0, 20) }, { priority: random.pick([0, 0, 5]) }]
-        const job = await hf.enqueue(definitionOf(random.pick(Object.keys(MEMORY_GB))), input, options)
-        ids.push(job.id)
-        const dice = random.next()
-        if (dice < 0.1) await job.result()
-        else if (dice < 0.2) {
-          cancelled.add(job.id)
-          await hf.cancel(job.id)
-        }
+  it.each(seeds(1))('keeps the models of two workers within their budgets (seed %i)', async (seed) => {
+    const random = new SeededRandom(seed)
+    const hf = await harness().connect()
+    const nodes = [await startModelNode(harness(), random), await startModelNode(harness(), random)]
+    const ids: string[] = []
+    const cancelled = new Set<string>()
+    for (let step = 0; step < MODEL_STEPS; step += 1) {
+      const [input, options] = [{ ms: random.integer(0, 20) }, { priority: random.pick([0, 0, 5]) }]
+      const job = await hf.enqueue(definitionOf(random.pick(Object.keys(MEMORY_GB))), input, options)
+      ids.push(job.id)
+      const dice = random.next()
+      if (dice < 0.1) await job.result()
+      else if (dice < 0.2) {
+        cancelled.add(job.id)
+        await hf.cancel(job.id)
       }
-      for (const id of ids.filter((each) => !cancelled.has(each))) {
-        await hf.result(id)
-        expect(await hf.get(id)).toMatchObject({ attempts: 1 })
-      }
-      for (const { folder, memoryGb } of nodes) {
-        expect(folder.peakOf(MEMORY_GB)).toBeLessThanOrEqual(memoryGb)
-        expect(folder.peakOf({ faces: 1, video: 1 })).toBe(1)
-      }
-    },
-    120_000,
-  )
+    }
+    for (const id of ids.filter((each) => !cancelled.has(each))) {
+      await hf.result(id)
+      expect(await hf.get(id)).toMatchObject({ attempts: 1 })
+    }
+    for (const { folder, memoryGb } of nodes) {
+      expect(folder.peakOf(MEMORY_GB)).toBeLessThanOrEqual(memoryGb)
+      expect(folder.peakOf({ faces: 1, video: 1 })).toBe(1)
+    }
+  })
 }

@@ -30,7 +30,7 @@ export function urgentSuite({ harness }: SuiteContext): void {
     /** The second read shows that the worker has acted on the first. */
     const untilDecided = (): Promise<unknown> => {
       const before = reads
-      return eventually(() => reads >= before + 2, 'two reads of the front')
+      return eventually((see) => see(reads) >= before + 2, 'two reads of the front')
     }
     return { hf, held: new HeldJobs(), untilDecided }
   }

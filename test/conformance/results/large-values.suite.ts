@@ -37,7 +37,7 @@ export function largeValuesSuite({ harness }: SuiteContext): void {
       const [emitted] = (await hf.liveOutput(job.id)).entries
       const state = await hf.entity(album, 'k').state()
       expect([event?.value, emitted?.value, state].map(isPhoto)).toEqual([true, true, true])
-    }, 120_000)
+    })
 
     it('are omitted from a read that limits their size, even if the store compresses them', async () => {
       const [hf, raw] = [await harness().connect(), await harness().raw()]

@@ -220,7 +220,7 @@ export function logSuite({ harness }: SuiteContext): void {
         const worker = await client().worker(hf, { handlers: [handler] })
         const job = await hf.enqueue(task, 'x')
         const startedAt = performance.now()
-        await within(job.result(), 'the job ends', 20_000)
+        await within(job.result(), 'the job ends')
         const intervals = (performance.now() - startedAt) / 250
         await worker.stop()
         expect(counts.get('job.update') ?? 0).toBeLessThanOrEqual(2 + 2 * intervals)

@@ -13,7 +13,7 @@ import {
   startRender,
   submittedUrl,
 } from '../../support/callbacks.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { recordWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -24,7 +24,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     const hf = await harness().connect({ callbacks })
     await harness().worker(hf, { handlers: [inThread(render, RENDER, { isolation })], concurrency: 1 })
     const job = await hf.enqueue(render, '1h')
-    const url = await pollFor('the URL', () => submittedUrl(hf, job.id))
+    const url = await retryUntil(() => submittedUrl(hf, job.id), 'the URL')
     expect(await post(hf, url, 7)).toBe(200)
     expect(await job.result()).toEqual({ url, body: 7, again: 7 })
   })

@@ -4,8 +4,8 @@ import { encryption } from 'holdfast/encryption'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { retryUntil } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { pollFor } from '../../support/poll.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const HOUR_MS = 3_600_000
@@ -171,7 +171,7 @@ export function eventSuite({ harness, capabilities }: SuiteContext): void {
     const hf = await harness().connect()
     await harness().worker(hf, { handlers: [inThread(order, MODULE)], concurrency: 1 })
     const job = await hf.enqueue(order, 'a')
-    await pollFor('the wait', async () => (await hf.get(job.id))?.state === 'scheduled' || undefined)
+    await retryUntil(async (see) => see((await hf.get(job.id))?.state) === 'scheduled', 'the wait')
     await hf.sendEvent(paid, 'a', 7)
     expect(await job.result()).toBe(7)
     expect((await hf.sendEvent(defineEvent('order.shipped'), 'a')).deduplicated).toBe(true)
@@ -192,6 +192,6 @@ export function eventSuite({ harness, capabilities }: SuiteContext): void {
       expect(await finish(hf, id)).toBe(2)
       const second = await start(hf, 'b')
       await harness().store.transact?.((tx) => hf.sendEventTx(tx, paid, 'b', 3))
-      await pollFor('the delivery', async () => (await hf.get(second))?.state === 'queued' || undefined)
+      await retryUntil(async (see) => see((await hf.get(second))?.state) === 'queued', 'the delivery')
     })
 }

@@ -1,7 +1,7 @@
 /** `ctx.patched` sends a job down the old path only if the job has passed the guard under the old code. */
 import { defineJob, type Holdfast, handle, inThread, type JobContext, PermanentError, retry } from 'holdfast'
 import { expect, it, vi } from 'vitest'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { recordWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -38,7 +38,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
       const handler = isolation === 'inline' ? handle(job, after) : inThread(job, MODULE, { isolation })
       await harness().worker(hf, { handlers: [handler], concurrency: 1 })
       for (const { id } of jobs) {
-        await pollFor('the suspension', async () => (await hf.get(id))?.state === 'scheduled' || undefined)
+        await retryUntil(async (see) => see((await hf.get(id))?.state) === 'scheduled', 'the suspension')
         await hf.signal(id, 'last')
       }
       expect(await Promise.all(jobs.map((each) => each.result()))).toEqual([false, true, true, 'fast'])

@@ -123,7 +123,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
         await rowsOf('')
         const job = await hf.enqueue(task, { url: harness().store.url, incident })
         const child = harness().spawn('booker.mjs', String(LEASE_MS))
-        await within(child.exited, 'the death of the worker', 25_000)
+        await within(child.exited, 'the death of the worker')
         expect((await hf.get(job.id))?.state, child.errors).toBe('running')
         await harness().advance(LEASE_MS)
         await harness().worker(hf, { ...booking('inline'), reap: 40 })

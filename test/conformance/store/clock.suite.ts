@@ -71,7 +71,7 @@ export function clockSuite({ harness }: SuiteContext): void {
       await maintainAfter(hf, DAY)
       await harness().advance(-DAY)
       await harness().worker(await harness().connect(), { handlers: [handle(defineJob('task'), () => {})] })
-      await eventually(async () => minutesUntil(await nextTick(hf)) === 60, 'the schedule is rewound')
+      await eventually(async (see) => see(minutesUntil(await nextTick(hf))) === 60, 'the schedule is rewound')
     })
 
     it('are repaired by their registration if no worker saw the jump', async () => {

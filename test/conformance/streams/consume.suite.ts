@@ -42,17 +42,17 @@ export function consumeSuite(context: SuiteContext): void {
         { ...quick, batch: 3 },
       )
     const first = await consume()
-    await eventually(() => seen.length === 5, 'what was there')
+    await eventually((see) => see(seen.length) === 5, 'what was there')
     expect(sizes).toEqual([3, 2])
     await publish(orders, 8, 6)
-    await eventually(() => seen.length === 8, 'what came')
+    await eventually((see) => see(seen.length) === 8, 'what came')
     await first.stop()
     expect(await orders.groups()).toMatchObject([
       { group: 'billing', lag: 0, partitions: [{ offset: 8, consumer: null, isStopped: false }] },
     ])
     await publish(orders, 10, 9)
     const second = await consume()
-    await eventually(() => seen.length === 10, 'what came meanwhile')
+    await eventually((see) => see(seen.length) === 10, 'what came meanwhile')
     expect(seen).toEqual(upTo(10))
     await second.stop()
     const late: number[] = []
@@ -125,7 +125,7 @@ export function consumeSuite(context: SuiteContext): void {
     await consumer.stop()
     await orders.seek('billing', { partition: 0, offset: 2 })
     const again = await orders.consume('billing', ([event]) => seen.push(`${event?.value}`), quick)
-    await eventually(async () => (await orders.lag('billing')) === 0, 'the rest')
+    await eventually(async (see) => see(await orders.lag('billing')) === 0, 'the rest')
     expect(seen.slice(3)).toEqual(['3'])
     await again.stop()
   })
@@ -146,7 +146,7 @@ export function consumeSuite(context: SuiteContext): void {
     )
     const { jobId, offset } = await next(consumer, 'skipped')
     expect(offset).toBe(2)
-    await eventually(async () => (await orders.lag('billing')) === 0, 'the rest')
+    await eventually(async (see) => see(await orders.lag('billing')) === 0, 'the rest')
     expect(done).toEqual([1, 3, 4])
     expect(await hf.get(jobId)).toMatchObject({
       ...{ state: 'dlq', type: 'orders/billing', queue: 'orders.billing' },
@@ -300,12 +300,12 @@ export function consumeSuite(context: SuiteContext): void {
     expect(owned()).toEqual(upTo(7, 0))
     expect((await hf.workers()).flatMap(({ groups = [] }) => groups)).toEqual(['orders/billing', 'orders/billing'])
     await publish(orders, 64)
-    await eventually(() => seen.length === 64, 'all events')
+    await eventually((see) => see(seen.length) === 64, 'all events')
     expect(new Set(seen.map(({ by }) => by))).toEqual(new Set(['one', 'two']))
     await one.stop()
-    await eventually(() => two.partitions.length === 8, 'the rest of the partitions')
+    await eventually((see) => see(two.partitions.length) === 8, 'the rest of the partitions')
     await publish(orders, 128, 65)
-    await eventually(() => seen.length === 128, 'all later events')
+    await eventually((see) => see(seen.length) === 128, 'all later events')
     for (const key of upTo(15, 0)) {
       const own = seen.map(({ value }) => value).filter((value) => value % 16 === key)
       expect(own).toEqual([...own].sort((a, b) => a - b))

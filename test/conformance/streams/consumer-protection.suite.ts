@@ -32,7 +32,7 @@ export function consumerProtectionSuite(context: SuiteContext): void {
         { timeout: 20, killGrace: 10, retry: retry.immediate(2), onPoison: 'skip', poll: 50 },
       )
       consumer.on('skipped', (event) => skipped.push(event))
-      await eventually(async () => (await orders.lag('billing')) === 0, 'all events')
+      await eventually(async (see) => see(await orders.lag('billing')) === 0, 'all events')
       expect(signals.map(({ reason }) => reason?.code)).toEqual(['TIMEOUT', 'TIMEOUT', 'TIMEOUT', 'TIMEOUT', undefined])
       expect(skipped).toMatchObject([1, 2].map((offset) => ({ offset, failure: { code: 'TIMEOUT' } })))
       expect(await hf.get(skipped[0]?.jobId ?? '')).toMatchObject({ state: 'dlq', timeoutMs: 20 })
@@ -55,7 +55,7 @@ export function consumerProtectionSuite(context: SuiteContext): void {
       const idle = orders.each('billing', { signal: whileIdle.signal })
       await idle.next()
       const waiting = idle.next()
-      await eventually(async () => (await orders.lag('billing')) === 0, 'the acknowledgement')
+      await eventually(async (see) => see(await orders.lag('billing')) === 0, 'the acknowledgement')
       whileIdle.abort()
       expect(await waiting).toMatchObject({ done: true })
       expect(await orders.each('unused', { signal: AbortSignal.abort() }).next()).toMatchObject({ done: true })
@@ -96,7 +96,7 @@ export function consumerProtectionSuite(context: SuiteContext): void {
       await eventually(async () => (await orders.groups())[0]?.partitions[0]?.consumer === null, 'the lease to expire')
       expect(performance.now() - blockedAt).toBeGreaterThan(1_400)
       writeFileSync(join(folder, 'go'), '')
-      await eventually(async () => (await orders.lag('billing')) === 0, 'the acknowledgement')
+      await eventually(async (see) => see(await orders.lag('billing')) === 0, 'the acknowledgement')
       expect(child.lines).toEqual(['ready', 'handling block'])
     })
 
@@ -112,7 +112,7 @@ export function consumerProtectionSuite(context: SuiteContext): void {
         batches.push(child.lines.flatMap((line) => line.split(' ').slice(1)).join(' '))
       }
       expect(batches).toEqual(['a,crash,b', 'a,crash,b', 'a crash', 'b c,d,e'])
-      await eventually(async () => (await orders.lag('billing')) === 0, 'the acknowledgements')
+      await eventually(async (see) => see(await orders.lag('billing')) === 0, 'the acknowledgements')
       const { jobs } = await hf.list({ queue: 'orders.billing', state: 'dlq' })
       expect(jobs).toHaveLength(1)
       expect(await hf.get(jobs[0]?.id ?? '')).toMatchObject({

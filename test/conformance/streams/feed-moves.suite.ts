@@ -63,10 +63,10 @@ export function feedMovesSuite({ capabilities, harness }: SuiteContext): void {
       const handler = handle(job, (input, { attempt }) => {
         if (input === 'again' && attempt === 1) throw new Error('once')
       })
-      await eventually(async () => {
+      await eventually(async (see) => {
         await harness().advance(1_000)
         await hf.runUntilEmpty({ handlers: [handler] })
-        return (await hf.stats()).counts.completed === 9
+        return see((await hf.stats()).counts.completed) === 9
       }, 'the end of all')
       expect(await ways(hf)).toEqual(expected)
     })

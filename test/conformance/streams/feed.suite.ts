@@ -79,7 +79,7 @@ export function feedSuite({ harness }: SuiteContext): void {
       await raw.call('lease.reap', { decisions, limit: 10 })
       expected.set('default/crashed', 'dlq default task 1 CRASH_LIMIT')
       await hf.maintain()
-      await eventually(async () => (await hf.stats()).counts.waiting === 0, 'the children')
+      await eventually(async (see) => see((await hf.stats()).counts.waiting) === 0, 'the children')
       expect(await unreadEvents(hf)).toEqual(expected)
       expect(await unreadEvents(hf)).toEqual(new Map())
     })

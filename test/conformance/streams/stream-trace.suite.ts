@@ -52,7 +52,7 @@ export function streamTraceSuite({ capabilities, harness }: SuiteContext): void 
 
       const tenants: unknown[] = []
       await orders.consume('single', () => tenants.push(propagation.getActiveBaggage()?.getEntry('tenant')?.value))
-      await eventually(() => spans('process orders').length === expected.length, 'a span for each event')
+      await eventually((see) => see(spans('process orders').length) === expected.length, 'a span for each event')
       expect(tenants).toEqual(expected)
       expect([...new Set(spans('process orders').map((span) => span.parentSpanContext?.spanId))]).toEqual(published)
 

@@ -212,9 +212,9 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     })
     // The first notification may come from starting the subscription.
     for (const wanted of upTo(3))
-      await eventually(async () => {
+      await eventually(async (see) => {
         await publish(other, [event(wanted)])
-        return hints >= wanted
+        return see(hints) >= wanted
       }, 'a hint')
     stop()
   })

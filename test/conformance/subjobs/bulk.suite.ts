@@ -31,9 +31,9 @@ async function outage(hf: Holdfast, count: number, hooked?: 'order' | 'ship') {
 }
 
 const drain = (hf: Holdfast, options: Parameters<Holdfast['runUntilEmpty']>[0]) =>
-  eventually(async () => {
+  eventually(async (see) => {
     await hf.runUntilEmpty(options)
-    return (await hf.list({ queue: 'default', state: ['queued', 'scheduled'] })).jobs.length === 0
+    return see((await hf.list({ queue: 'default', state: ['queued', 'scheduled'] })).jobs.length) === 0
   }, 'all jobs finish')
 
 export function bulkSuite({ harness }: SuiteContext): void {
@@ -169,7 +169,7 @@ export function bulkSuite({ harness }: SuiteContext): void {
       const progress: number[] = []
       await hf.cancelMany(filter, { onProgress: ({ done }) => progress.push(done) })
       expect([progress[0], progress.at(-1)]).toEqual([0, 2])
-      await eventually(async () => (await hf.stats('hooks')).counts.queued === 2, 'the hooks are enqueued')
+      await eventually(async (see) => see((await hf.stats('hooks')).counts.queued) === 2, 'the hooks are enqueued')
       expect(await hf.cancelMany(filter)).toMatchObject({ total: 0 })
       expect((await hf.stats('default')).counts).toMatchObject({ cancelled: 2, queued: 1 })
     })

@@ -109,7 +109,10 @@ export function subJobExplainSuite({ harness }: SuiteContext): void {
       })
       await harness().worker(hf, { ...options, id: 'starved', concurrency: 1, prefetch: 0 })
       const blocker = async () => (await other.explain(inner.id))?.blockers[0]
-      await eventually(async () => (await blocker())?.kind === 'slots_waiting', 'the heartbeat reports the waits')
+      await eventually(
+        async (see) => see((await blocker())?.kind) === 'slots_waiting',
+        'the heartbeat reports the waits',
+      )
       expect(await blocker()).toMatchObject({ workerIds: ['starved'], text: expect.stringContaining('ctx.invoke') })
       await hf.cancel(id)
       await hf.cancel(inner.id)

@@ -190,7 +190,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty(options)
       await hf.signal(first.id, 'stop', 'stopped')
       await hf.runUntilEmpty({ ...options, queues: [UNSERVED.queue] })
-      await eventually(async () => (await hf.get(second.id))?.state === 'queued', 'the caller is resumed')
+      await eventually(async (see) => see((await hf.get(second.id))?.state) === 'queued', 'the caller is resumed')
       await hf.signal(second.id, 'stop', 'stopped')
       await hf.runUntilEmpty(options)
       expect([await first.result(), await second.result()]).toEqual(['stopped', 2])

@@ -30,7 +30,7 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       const ids = (await hf.list()).jobs.map(({ id }) => id)
       await hf.cancel(root.id)
       await untilAll(hf, ids, 'cancelled')
-      await eventually(async () => (await hf.list({ queue: 'hooks' })).jobs.length >= 7, 'the hook jobs exist')
+      await eventually(async (see) => see((await hf.list({ queue: 'hooks' })).jobs.length) >= 7, 'the hook jobs exist')
       expect([(await hf.list({ queue: 'hooks' })).jobs.length, runningLeaves.length]).toEqual([7, 2])
     })
 
@@ -107,10 +107,10 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       await hf.maintain()
       await hf.runUntilEmpty(options)
       expect(sums).toEqual([[0, 4, 8, 12]])
-      await eventually(async () => {
+      await eventually(async (see) => {
         await harness().advance(10_000)
         await hf.maintain()
-        return (await hf.list()).jobs.length === 0
+        return see((await hf.list()).jobs.length) === 0
       }, 'all jobs are deleted')
       const due = await (await harness().raw()).call('dependency.due', { notified: [], forget: [], limit: 10 })
       expect(due).toEqual({ pendingParents: [], polls: [], expiring: [] })

@@ -203,7 +203,7 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
       inputs = later
       await hf.runUntilEmpty({ ...options, queues: ['default', 'later'] })
       const logged = () => warnings.map(({ code }) => code).filter((code) => code.startsWith('SUB_JOB'))
-      await eventually(() => logged().length >= expected.length, 'the warning')
+      await eventually((see) => see(logged().length) >= expected.length, 'the warning')
       expect([await job.result(), logged()]).toEqual([[2, 4, 6], expected])
     })
 

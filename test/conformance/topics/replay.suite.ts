@@ -395,7 +395,7 @@ export function topicReplaySuite({ harness }: SuiteContext): void {
       const [second = ''] = await cancelledChain(hf, { second: { unique } })
       const join = await put(hf, 'join', { after: [first, second] })
       // The client notices the cancelled parents after the enqueue. Until then, the join blocks the partition.
-      await eventually(async () => (await hf.get(join))?.state === 'cancelled', 'the cancellation of the join')
+      await eventually(async (see) => see((await hf.get(join))?.state) === 'cancelled', 'the cancellation of the join')
       const id = await put(hf, 'holder', { unique })
       const running = await claim(await harness().raw(), { queues: ['orders'], partitions: { orders: [0] }, limit: 1 })
       expect(running).toMatchObject([{ id }])

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
-import { codeOf, eventually, gate, nextEvent } from '../../support/event.ts'
+import { codeOf, eventually, gate, nextEvent, within } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import {
   ACKS,
   announce,
@@ -356,7 +357,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         const jobs = await hf.enqueueMany(orders.map((input) => ({ job: order, input })))
         workers.push(await join())
         await workers.shift()?.stop()
-        await Promise.all(jobs.map((job) => job.result({ timeout: '15s' })))
+        await Promise.all(jobs.map((job) => within(job.result(), 'the result')))
       }
       for (const customer of customers)
         expect(started.filter((each) => each.customer === customer).map(({ n }) => n)).toEqual(ns)
@@ -373,7 +374,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await hf.enqueueMany(
         ns.flatMap((n) => KEYS.map((customer) => ({ job: n % 2 === 0 ? order : refund, input: { customer, n } }))),
       )
-      await eventually(() => started.length === ns.length * PARTITIONS, 'all jobs')
+      await eventually((see) => see(started.length) === ns.length * PARTITIONS, 'all jobs')
       for (const key of KEYS) expect(started.filter(({ customer }) => customer === key).map(({ n }) => n)).toEqual(ns)
     })
 
@@ -393,7 +394,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await join({ id: 'idle', handlers: [handler] })
       expect((await hf.topics())[0]?.partitions.map(({ owner }) => owner)).toContain('busy')
       for (const key of KEYS) await put(hf, key, 5)
-      await eventually(() => started.length === 5 * PARTITIONS, 'all jobs')
+      await eventually((see) => see(started.length) === 5 * PARTITIONS, 'all jobs')
       unblock.open()
       for (const key of KEYS)
         expect(started.filter(({ customer }) => customer === key).map(({ n }) => n)).toEqual([1, 2, 3, 4, 5])
@@ -434,7 +435,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       const handler = handle(order, ({ n }) => (n === 1 ? new Promise<string>(() => {}) : 'done'))
       const worker = await harness().worker(hf, { handlers: [handler], concurrency: 2 })
       const lost = nextEvent(worker, 'lost')
-      await expect.poll(async () => (await hf.get(poison))?.state).toBe('running')
+      await expectEventually(async () => (await hf.get(poison))?.state).toBe('running')
       expect(await codeOf(hf.failHead('orders', 0, { id: next }))).toBe('INVALID_STATE')
       expect(await hf.failHead('orders', 0, { reason: 'it never ends' })).toBe(poison)
       expect(await hf.result(last)).toBe('done')

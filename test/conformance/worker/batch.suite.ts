@@ -29,7 +29,7 @@ function recorder(options: BatchOptions, run: BatchFunction = () => undefined) {
 }
 
 const completed = (hf: Holdfast, count: number) =>
-  eventually(async () => (await hf.stats()).counts.completed === count, `${count} completed jobs`)
+  eventually(async (see) => see((await hf.stats()).counts.completed) === count, `${count} completed jobs`)
 
 /**
  * Runs `work` between the first claim that returns jobs and its reply. The reply omits `waitedMs`, so that the whole
@@ -66,7 +66,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       await enqueue(hf, 2)
       const { sizes, handlers } = recorder({ size: 10, maxWait: '10m' })
       const worker = await harness().worker(hf, { handlers })
-      await eventually(async () => (await hf.stats()).counts.running === 2, 'two leased jobs')
+      await eventually(async (see) => see((await hf.stats()).counts.running) === 2, 'two leased jobs')
       await worker.stop()
       expect(sizes()).toEqual([])
       await enqueue(hf, 1)
@@ -160,7 +160,7 @@ export function batchSuite({ harness }: SuiteContext): void {
       const { batches, handlers } = recorder({ size: 10, maxWait: 150 })
       await harness().worker(hf, { handlers })
       await isPaused.passed
-      await eventually(async () => (await hf.stats()).counts.running === 0, 'no leased job')
+      await eventually(async (see) => see((await hf.stats()).counts.running) === 0, 'no leased job')
       expect(batches.flat().map(({ concurrencyKey }) => concurrencyKey)).toEqual(startedKeys)
       await setPaused(false)
       await completed(hf, 2)

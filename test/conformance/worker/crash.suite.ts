@@ -143,7 +143,7 @@ export function crashSuite(context: SuiteContext): void {
       for (const moment of moments(2, 60)) {
         const child = harness().spawn('churn.mjs', String(LEASE_MS))
         await child.line('turn')
-        await eventually(() => child.lines.length > moment, `${moment} turns`)
+        await eventually((see) => see(child.lines.length) > moment, `${moment} turns`)
         await harness().killHolder(child, LEASE_MS)
         const { counts, total } = await hf.stats()
         expect([moment, total]).toEqual([moment, 200])
@@ -160,7 +160,7 @@ export function crashSuite(context: SuiteContext): void {
       for (const [round, moment] of moments(2, 40).entries()) {
         const child = harness().spawn('enqueue.mjs', `round-${round}`)
         await child.line('created')
-        await eventually(() => child.lines.length > moment, `${moment} enqueues`)
+        await eventually((see) => see(child.lines.length) > moment, `${moment} enqueues`)
         await child.kill()
         const acknowledged = child.lines.map((line) => line.split(' '))
         for (const [, key = '', id = ''] of acknowledged) {

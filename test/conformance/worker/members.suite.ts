@@ -52,7 +52,10 @@ export function membersSuite({ harness }: SuiteContext): void {
       const first = await raw.call('worker.members', { since: 0 })
       expect(Object.fromEntries(first.changes)).toEqual({ same: '{}', changes: '{}', stops: '{}' })
       const since = first.nowMs + 1
-      await eventually(async () => (await raw.call('worker.members', { since })).nowMs >= since, 'the next millisecond')
+      await eventually(
+        async (see) => see((await raw.call('worker.members', { since })).nowMs) >= since,
+        'the next millisecond',
+      )
       await send(raw, 'same')
       await send(raw, 'changes', { record: '{"topics":["ü"]}' })
       await send(raw, 'joins')

@@ -75,7 +75,7 @@ export function queueHandlersSuite({ harness }: SuiteContext): void {
     expect(await leaseMs(first.id)).toBeLessThan(600_000)
     finish.open()
     await expect(first.result()).rejects.toMatchObject({ code: 'JOB_DEAD' })
-    await eventually(async () => (await hf.get(second.id))?.state === 'retry_wait', 'the retry')
+    await eventually(async (see) => see((await hf.get(second.id))?.state) === 'retry_wait', 'the retry')
   })
 
   it('reports a type as unknown in a queue for which no worker has its handler', async () => {

@@ -78,7 +78,7 @@ export function refusedResultSuite({ harness }: SuiteContext): void {
     const hf = await harness().connect({ wrap: refusing() })
     const { id } = await hf.enqueue(task, 1)
     await harness().worker(hf, { handlers: [handle(task, (_, ctx) => logAndThrow(ctx, new Snooze('1h')))] })
-    await eventually(async () => (await hf.get(id))?.state === 'scheduled', 'the job is snoozed')
+    await eventually(async (see) => see((await hf.get(id))?.state) === 'scheduled', 'the job is snoozed')
   })
 
   it('stores the failure before a stopping worker resolves', async () => {

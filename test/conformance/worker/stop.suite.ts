@@ -48,7 +48,8 @@ export function stopSuite({ harness }: SuiteContext): void {
       const handlers = [inThread(contract, THREAD_MODULE)]
       const worker = await harness().worker(hf, { handlers, concurrency: 1 })
       const enqueue = () => hf.enqueue(contract, { act: 'untilAborted' }, { retry: retry.none() })
-      const hasStarted = (id: string) => eventually(async () => (await hf.get(id))?.progress === 'begun', 'it began')
+      const hasStarted = (id: string) =>
+        eventually(async (see) => see((await hf.get(id))?.progress) === 'begun', 'it began')
       const [first, second, third] = [await enqueue(), await enqueue(), await enqueue()]
       await hasStarted(first.id)
       worker.addSlot()
@@ -137,7 +138,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       expect(await job.result()).toBe('of the second')
       end.open()
       expect(await within(ended.passed, 'the deaf one ends')).toBe('LEASE_LOST')
-      await eventually(() => first.lostSlots === 0, 'its slot is back')
+      await eventually((see) => see(first.lostSlots) === 0, 'its slot is back')
       expect(await hf.get(job.id)).toMatchObject({ state: 'completed', output: 'of the second', progress: null })
     })
 
@@ -147,7 +148,7 @@ export function stopSuite({ harness }: SuiteContext): void {
       const handlers = [inThread(contract, THREAD_MODULE)]
       const job = await hf.enqueue(contract, { act: 'loopBeginning' }, { retry: retry.none() })
       const first = await harness().worker(hf, { handlers, lease: LEASE })
-      await eventually(async () => (await hf.get(job.id))?.progress === 'begun', 'it loops')
+      await eventually(async (see) => see((await hf.get(job.id))?.progress) === 'begun', 'it loops')
       await within(first.stop({ deadline: 0 }), 'stop')
       expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
       const second = handle(contract, () => 'of the second')

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { Ack } from '#dist/src/backends/protocol/index.js'
 import { INTERRUPTIONS_MAX } from '#dist/src/steps/interruptions.js'
 import { gate } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import { claimOne, release, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
 
@@ -42,7 +43,7 @@ export function suspectsSuite({ harness }: SuiteContext): void {
         const worker = await hf.worker({ handlers: [hang] })
         await started.passed
         await worker.stop({ deadline: 0 })
-        await expect.poll(async () => (await hf.get(id))?.state, { timeout: 10_000 }).not.toBe('running')
+        await expectEventually(async () => (await hf.get(id))?.state).not.toBe('running')
       }
       expect(await hf.get(id)).toMatchObject({ state: 'dlq', dlqCode: 'RESTART_LOOP' })
     })

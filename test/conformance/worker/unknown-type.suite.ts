@@ -4,7 +4,7 @@
  */
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
-import { codeOf } from '../../support/event.ts'
+import { codeOf, within } from '../../support/event.ts'
 import {
   announce,
   claim,
@@ -50,7 +50,7 @@ export function unknownTypeSuite({ harness }: SuiteContext): void {
     const jobs = await clients[0].enqueueMany(
       Array.from({ length: 400 }, (_, n) => ({ job: n % 2 === 0 ? mail : image, input: n })),
     )
-    const results = await Promise.all(jobs.map((job) => job.result({ timeout: '30s' })))
+    const results = await within(Promise.all(jobs.map((job) => job.result())), 'all results', { progress: () => ran })
     expect(results).toEqual(Array.from({ length: 400 }, (_, n) => n))
     expect(Object.fromEntries(ran)).toEqual({ mail: 200, image: 200 })
   })

@@ -49,7 +49,10 @@ export function unstartedSuite({ harness }: SuiteContext): void {
       }
       const enqueueAndWait = async () => {
         const job = await hf.enqueue(task, null)
-        await eventually(async () => (await hf.logs(job.id)).at(-1)?.fields.code === 'BATCH_WAITING', 'the wait')
+        await eventually(
+          async (see) => see((await hf.logs(job.id)).at(-1)?.fields.code) === 'BATCH_WAITING',
+          'the wait',
+        )
         return job
       }
       const handlers = [handleBatch(task, run, { size: 2, maxWait: '1h' })]

@@ -6,7 +6,7 @@ import { defineJob, type Holdfast, handle, type WorkerInfo } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { eventually, gate } from '../../support/event.ts'
+import { eventually, gate, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { announce, heartbeatOf } from '../../support/protocol.ts'
 import type { SuiteContext } from '../harness.ts'
@@ -136,7 +136,7 @@ export function workerListSuite({ harness }: SuiteContext): void {
     it('keeps processing jobs when heartbeats are rejected', async () => {
       const hf = await harness().connect({ wrap: deaf })
       await harness().worker(hf, { handlers: [handle(task, () => 'done')], id: 'unheard' })
-      expect(await (await hf.enqueue(task, null)).result({ timeout: '10s' })).toBe('done')
+      expect(await within((await hf.enqueue(task, null)).result(), 'the result')).toBe('done')
       expect(await hf.workers()).toEqual([])
     })
   })

@@ -18,7 +18,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       const worker = await harness().worker(hf, { handlers: [handle(task, (n) => n)], poll: pollMs })
       const tookMs: number[] = []
       for (let n = 0; n < 5; n += 1) {
-        await eventually(() => worker.activeJobs === 0, 'the worker is idle')
+        await eventually((see) => see(worker.activeJobs) === 0, 'the worker is idle')
         const startedAt = performance.now()
         const job = await producer.enqueue(task, n)
         expect(await job.result({ timeout: '5s' })).toBe(n)
@@ -84,7 +84,7 @@ export function workerSuite({ harness }: SuiteContext): void {
         const queue = `lane-${round}`
         await harness().worker(hf, { handlers: [handle(task, (x) => x)], queues: [queue], poll: '10m' })
         const job = await producer.enqueue(task, round, { queue })
-        expect(await job.result({ timeout: '8s' })).toBe(round)
+        expect(await within(job.result(), 'the result')).toBe(round)
       }
     })
 
@@ -96,7 +96,7 @@ export function workerSuite({ harness }: SuiteContext): void {
       for (let round = 0; round < 5; round += 1) {
         await within(idle.passed, 'an empty claim')
         const job = await producer.enqueue(task, round)
-        expect(await job.result({ timeout: '8s' })).toBe(round)
+        expect(await within(job.result(), 'the result')).toBe(round)
         idle = gate()
         // The claim that was sent with the ack may have returned already, so trigger another one.
         if (round < 4) await producer.enqueue(task, 'between')

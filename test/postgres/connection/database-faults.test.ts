@@ -4,9 +4,8 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
-import { eventually } from '../../support/event.ts'
+import { eventually, retryUntil } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { pollFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { open, statement } from '../opening.ts'
@@ -83,7 +82,7 @@ describe('network faults', () => {
     expect(await failureOf(db.query(ADD, [3]))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
     proxy.set('pass')
     setReplyTimeout(db, 5_000)
-    await pollFor('a connection within the short connect timeout', () => db.connect().then(() => true))
+    await retryUntil(() => db.connect().then(() => true), 'a connection within the short connect timeout')
     expect(await pidOf(db)).not.toBe(pid)
     expect(await count()).toBe(1)
   })
@@ -104,7 +103,7 @@ describe('network faults', () => {
     const db = await openProxied()
     proxy.set('refuse')
     proxy.reset()
-    await eventually(async () => (await failureOf(db.query(ADD, [1]))).outcome === 'notDone', 'a refusal')
+    await eventually(async (see) => see((await failureOf(db.query(ADD, [1]))).outcome) === 'notDone', 'a refusal')
     proxy.set('pass')
     const before = await count()
     expect((await db.query(ADD, [2])).count).toBe(1)
@@ -129,7 +128,7 @@ describe('server faults', () => {
     const db = await open(server.url)
     for (let round = 0; round < 5; round += 1) {
       await server.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'holdfast'")
-      await pollFor('the end of the connections', async () => ((await backends()).length === 0 ? true : undefined))
+      await retryUntil(async (see) => see((await backends()).length) === 0, 'the end of the connections')
       await eventually(
         () =>
           db.query(ADD, [round]).then(
@@ -146,12 +145,12 @@ describe('server faults', () => {
   it('reports unknown if a connection is terminated during a statement', async () => {
     const db = await open(server.url)
     const ended = failureOf(db.query(SLOW, []))
-    const pid = await pollFor('the statement', async () => {
+    const pid = await retryUntil(async () => {
       const [row] = await server.query<{ pid: number }>(
         "SELECT pid FROM pg_stat_activity WHERE query LIKE 'INSERT%sleep%' AND state = 'active'",
       )
       return row?.pid
-    })
+    }, 'the statement')
     await server.query('SELECT pg_terminate_backend($1)', [pid])
     expect(await ended).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'unknown', sqlState: '57P01' })
   })
@@ -166,7 +165,7 @@ describe('server faults', () => {
       greedy.push(client)
     }
     await greedy[0]?.query('SELECT pg_terminate_backend($1)', [pid])
-    const last = await pollFor('the last free connection', () => server.connect())
+    const last = await retryUntil(() => server.connect(), 'the last free connection')
     expect(
       await eventually(async () => {
         const failure = await failureOf(db.query(ADD, [1]))

@@ -3,8 +3,7 @@ import { connect, defineJob, handle } from 'holdfast'
 import { Pool } from 'pg'
 import { pino } from 'pino'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { rejection } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { rejection, retryUntil } from '../../support/event.ts'
 import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { Stage } from '../../support/stage.ts'
@@ -45,7 +44,7 @@ it.each<readonly [string, (name: string) => string | Pool]>([
   // The server logs statements only for sessions that received `log_statement=all`.
   const prefix = `\\[${name.replaceAll(' ', '-')}`
   for (const line of [`${prefix}\\] .*LISTEN`, `${prefix}\\] LOG: +execute`, `${prefix} leases\\] LOG`])
-    await pollFor(line, async () => new RegExp(line).test(await server.log()) || undefined)
+    await retryUntil(async () => new RegExp(line).test(await server.log()), line)
   expect(await server.query("SELECT FROM pg_tables WHERE schemaname = 'holdfast' AND tablename = 'job'")).toHaveLength(
     1,
   )

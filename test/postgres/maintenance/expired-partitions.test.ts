@@ -103,7 +103,7 @@ it('deletes as many batches as fit in a run, and frees only the keys of deleted 
   expect(await untilGone(run)).toBeGreaterThan(1)
   expect([await keys(), await completed()]).toEqual([1, 0])
   expect(await miscounts(server)).toEqual([])
-}, 60_000)
+})
 
 it('an open reading transaction is not blocked, and delays the drop but not the deletion of keyed records', async () => {
   await fill(KEYED, UNKEYED)
@@ -124,7 +124,7 @@ it('an open reading transaction is not blocked, and delays the drop but not the 
   await reader.end()
   await untilGone(run)
   expect([await completed(), await miscounts(server)]).toEqual([0, []])
-}, 60_000)
+})
 
 it('counts a partition without blocking readers, and in one session at a time', async () => {
   await fill(0, UNKEYED)
@@ -170,7 +170,7 @@ it('deletes all records in batches if the count times out', async () => {
   expect(await completed()).toBe(0)
   await untilGone((await expiredPartitions()).run)
   expect([await keys(), await completed(), await miscounts(server)]).toEqual([0, 0, []])
-}, 60_000)
+})
 
 it('a non-owner role deletes keyed records with privileges on the parent table only', async () => {
   await fill(500, 100)
@@ -195,7 +195,7 @@ it('warns once after ten runs without progress', async () => {
   ])
   await reader.end()
   await untilGone(run)
-}, 60_000)
+})
 
 it('runs table maintenance once, after the last batch', async () => {
   await fill(0, 10)
@@ -234,4 +234,4 @@ it('validates a large archive from an earlier release without blocking before it
   expect([await rows('archive_rest'), await rows('archive_undated')]).toEqual([0, RECORDS])
   expect((await store.call('job.get', { ids: ['mail/u7'] })).jobs[0]?.state).toBe('completed')
   expect([await completed(), await miscounts(server)]).toEqual([RECORDS, []])
-}, 60_000)
+})

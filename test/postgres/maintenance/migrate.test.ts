@@ -13,8 +13,8 @@ import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { earlierSessions } from '#dist/src/backends/postgres/earlier-sessions.js'
 import { type Migrated, migrate, planMigration, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { type Migration, migrationOf } from '#dist/src/backends/sql/migration.js'
+import { retryUntil } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { pollFor } from '../../support/poll.ts'
 import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, optionsOf, statement } from '../opening.ts'
@@ -168,8 +168,9 @@ describe('a schema', () => {
       outcome: 'notDone',
     })
     const waiting = run(urlOf(), BOTH)
-    await pollFor('a session waiting for the lock', async () =>
-      (await query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")).length > 0 ? true : undefined,
+    await retryUntil(
+      async () => (await query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")).length > 0,
+      'a session waiting for the lock',
     )
     await rival.query('COMMIT')
     expect(versionsOf(await waiting)).toEqual([1, 2])

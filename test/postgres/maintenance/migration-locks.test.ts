@@ -5,8 +5,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { migrate, planMigration, readSchemaFiles } from '#dist/src/backends/postgres/migrate.js'
 import { migrationOf } from '#dist/src/backends/sql/migration.js'
+import { retryUntil } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { pollFor } from '../../support/poll.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { Stage } from '../../support/stage.ts'
 import { open, optionsOf } from '../opening.ts'
@@ -48,7 +48,7 @@ async function readerOf(table: string): Promise<Client> {
 }
 
 const untilLock = (condition: string) =>
-  pollFor(`a lock with ${condition}`, async () => (await query(`SELECT FROM pg_locks WHERE ${condition}`))[0])
+  retryUntil(async () => (await query(`SELECT FROM pg_locks WHERE ${condition}`))[0], `a lock with ${condition}`)
 
 async function runJobs(): Promise<void> {
   const hf = await stage.client(url)

@@ -3,7 +3,7 @@ import { defineJob, handle, migrate } from 'holdfast'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { postgresSchemaOf } from '../../released/store.ts'
 import { MAIN, startNode } from '../../support/cli.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { Stage } from '../../support/stage.ts'
 
@@ -122,11 +122,11 @@ describe('a large archive', () => {
     const builder = async () =>
       (await query("SELECT pid FROM pg_stat_progress_create_index WHERE phase = 'waiting for old snapshots'"))[0]?.pid
     const interrupted = expect(migrate(url)).rejects.toMatchObject({ code: 'STORE_UNAVAILABLE' })
-    await query(`SELECT pg_terminate_backend(${await pollFor('the first build', builder)})`)
+    await query(`SELECT pg_terminate_backend(${await retryUntil(builder, 'the first build')})`)
     await interrupted
 
     const migrating = migrate(url)
-    await pollFor('the second build', builder)
+    await retryUntil(builder, 'the second build')
     await runAndRemove(JOBS)
     // A second process leaves the work to the first.
     await migrate(url)

@@ -11,8 +11,7 @@ import { Listener } from '#dist/src/backends/postgres/notify/listener.js'
 import { openWake } from '#dist/src/backends/postgres/notify/open-wake.js'
 import type { Wake } from '#dist/src/backends/postgres/notify/wake.js'
 import { systemTimers, type TimerHandle, type Timers } from '#dist/src/core/clock.js'
-import { eventually } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { eventually, retryUntil } from '../../support/event.ts'
 import { TransactionPooler } from '../../support/servers/pooler.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
@@ -66,7 +65,7 @@ const LISTENING =
   "SELECT pid FROM pg_stat_activity WHERE query ~ '^(UN)?LISTEN|pg_listening_channels' AND pid <> pg_backend_pid()"
 /** The server lists a closed connection, such as that of the previous test, until its process has exited. */
 const untilNoListener = () =>
-  pollFor('the connection to close', async () => (await server.query(LISTENING)).length === 0 || undefined)
+  retryUntil(async (see) => see((await server.query(LISTENING)).length) === 0, 'the connection to close')
 const viaProxy = (parameters = {}): string => server.urlOf({ port: proxy.port, parameters })
 
 describe('a process', () => {
@@ -186,7 +185,7 @@ describe('a listener', () => {
     proxy.reset()
     await eventually(() => !subscriber.subscription.isReliable, 'the loss')
     const { refused } = proxy.counters
-    await eventually(() => proxy.counters.refused > refused + 3, 'some tries')
+    await eventually((see) => see(proxy.counters.refused) > refused + 3, 'some tries')
     proxy.set('pass')
     await reliable(subscriber)
     ;(await openAt(server.url)).ready('a')

@@ -3,7 +3,7 @@ import type { PoolClient } from 'pg'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { PlanAge } from '#dist/src/backends/postgres/connection/plan-age.js'
 import { LIMITS, type Limits } from '#dist/src/backends/postgres/connection/wiring.js'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { open, statement } from '../opening.ts'
 
@@ -91,12 +91,12 @@ async function openTimed(limits: Partial<Limits> = {}) {
   /** Runs the statement on both connections at once, and advances the clock by `ms` meanwhile. */
   const passWhile = async (text: string, ms: number): Promise<void> => {
     const work = both(text)
-    await pollFor('both statements are running', async () => {
+    await retryUntil(async (see) => {
       const rows = await server.query(
         "SELECT FROM pg_stat_activity WHERE application_name = 'holdfast' AND wait_event = 'PgSleep'",
       )
-      return rows.length === 2 ? true : undefined
-    })
+      return see(rows.length) === 2
+    }, 'both statements are running')
     clock.ms += ms
     await work
   }

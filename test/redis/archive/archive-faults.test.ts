@@ -6,7 +6,7 @@ import * as holdfast from 'holdfast'
 import { expect, onTestFinished, test } from 'vitest'
 import { BlobFolder, large } from '../../conformance/blobs/blob-folder.ts'
 import { SeededRandom } from '../../simulation/random.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { seeds } from '../../support/seeds.ts'
 import { RedisSentinels } from '../../support/servers/redis-sentinel.ts'
 import { silent } from '../../support/silent.ts'
@@ -46,7 +46,7 @@ async function runArchiver(url: string, callsLeft: number, isRollback: boolean):
   return calls > callsLeft
 }
 
-test.each(seeds(1))('loses no value and leaves no key (seed %i)', { timeout: 180_000 }, async (seed) => {
+test.each(seeds(1))('loses no value and leaves no key (seed %i)', async (seed) => {
   const random = new SeededRandom(seed)
   const below = (limit: number): number => Math.floor(random.next() * limit)
   const redis = await RedisSentinels.start({ sentinels: 1, downAfterMs: 2_000 })
@@ -83,7 +83,7 @@ test.each(seeds(1))('loses no value and leaves no key (seed %i)', { timeout: 180
   async function isolateReplica(): Promise<void> {
     const [master, replica] = redis.servers
     await master?.command('SET', 'replicated', 1)
-    await pollFor('replication', async () => (await replica?.command('GET', 'replicated')) ?? undefined)
+    await retryUntil(async () => (await replica?.command('GET', 'replicated')) ?? undefined, 'replication')
     await replica?.command('CONFIG', 'SET', 'masterauth', 'wrong', 'masteruser', 'nobody')
     await master?.command('CLIENT', 'KILL', 'TYPE', 'replica')
     await runArchiver(url, 1_000, below(2) === 0)
@@ -109,12 +109,13 @@ test.each(seeds(1))('loses no value and leaves no key (seed %i)', { timeout: 180
   // Once a new unused blob is gone, every blob that the sweeps have missed is gone too.
   const earlierBlobs = new Set(folder.files())
   await hf.remove((await hf.enqueue('every-value', large('unused'), { delay: '1h' })).id)
-  await pollFor('a sweep', () =>
-    hf.maintain().then(() => folder.files().every((file) => earlierBlobs.has(file)) || undefined),
+  await retryUntil(
+    () => hf.maintain().then(() => folder.files().every((file) => earlierBlobs.has(file)) || undefined),
+    'a sweep',
   )
   await readAll()
   expect(await miscounts(master)).toEqual([])
   for (const id of saved.keys()) await hf.remove(id)
-  await pollFor('the last sweep', () => hf.maintain().then(() => folder.files().length === 0 || undefined))
+  await retryUntil(() => hf.maintain().then(() => folder.files().length === 0 || undefined), 'the last sweep')
   expect(await master.command('KEYS', 'hf:{default:default}:*')).toEqual(['hf:{default:default}:meta'])
 })

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { QueueKeys, registryKey } from '#dist/src/backends/redis/key.js'
 import { producer } from '../../chaos/crew.ts'
 import { disorders, everyJob, parseLedger, violations } from '../../chaos/ledgers/ledger.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { RedisStage } from '../stage.ts'
@@ -44,21 +44,21 @@ async function refusals(node: RedisServer, word: string): Promise<number> {
 /** Resolves once the node has sent another error reply with this prefix. */
 async function untilReported(node: RedisServer, word: string): Promise<void> {
   const before = await refusals(node, word)
-  await pollFor(`a ${word} reply`, async () => ((await refusals(node, word)) > before ? true : undefined))
+  await retryUntil(async (see) => see(await refusals(node, word)) > before, `a ${word} reply`)
 }
 
 /** Restarts the nodes and waits until every primary has a replica that has caught up. */
 async function bringBack(...nodes: readonly RedisServer[]): Promise<void> {
   await Promise.all(nodes.map((node) => node.restart()))
   await cluster.inOrder()
-  await pollFor('every primary has a replica', async () => {
+  await retryUntil(async () => {
     for (const node of cluster.nodes) {
       const [role, , replicas] = (await node.command('ROLE')) as readonly unknown[]
       if (role === 'master' && Array.isArray(replicas) && replicas.length === 0) return undefined
       if (role === 'master' && (await node.command('WAIT', 1, 50)) === 0) return undefined
     }
     return true
-  })
+  }, 'every primary has a replica')
 }
 
 async function setNodeTimeout(ms: number): Promise<void> {
@@ -89,7 +89,7 @@ async function endsWell(at: ClusterScene, what: string): Promise<void> {
   expect(wakeMs).toBeLessThan(WAKE_MS)
 }
 
-it('keeps working while a busy queue migrates back and forth', { timeout: TEST_MS }, async () => {
+it('keeps working while a busy queue migrates back and forth', async () => {
   const at = await start()
   const [queue = ''] = at.queues
   const slot = at.slotOf(queue)
@@ -114,9 +114,7 @@ it('keeps working while a busy queue migrates back and forth', { timeout: TEST_M
   await endsWell(at, 'moves')
 })
 
-it('keeps every key in order while the slot of a topic migrates back and forth', {
-  timeout: TEST_MS,
-}, async () => {
+it('keeps every key in order while the slot of a topic migrates back and forth', async () => {
   const stage = new RedisStage()
   try {
     const [url, ledger] = [`${cluster.url}?waitReplicas=1`, await stage.file('ledger')]
@@ -138,15 +136,14 @@ it('keeps every key in order while the slot of a topic migrates back and forth',
       await untilReported(from, 'ASK')
       await migration.finish()
       const { completed } = (await hf.stats()).counts
-      const workResumes = async () => ((await hf.stats()).counts.completed >= completed + 50 ? true : undefined)
-      await pollFor('work resumes', workResumes)
+      await retryUntil(async (see) => see((await hf.stats()).counts.completed) >= completed + 50, 'work resumes')
     }
     making.send('stop')
     await making.line('done')
-    await pollFor('all jobs are done', async () => {
+    await retryUntil(async (see) => {
       const { counts, total } = await hf.stats()
-      return counts.completed === total ? true : undefined
-    })
+      return see(counts.completed) === total
+    }, 'all jobs are done')
     const text = readFileSync(ledger, 'utf8')
     expect(disorders(text, await everyJob(hf))).toEqual([])
     expect(await violations(hf, parseLedger(text), 2_000)).toEqual([])
@@ -155,7 +152,7 @@ it('keeps every key in order while the slot of a topic migrates back and forth',
   }
 })
 
-it('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }, async () => {
+it('keeps working when a primary fails over and rejoins', async () => {
   const at = await start()
   const [queue = ''] = at.queues
   for (const round of [1, 2]) {
@@ -168,7 +165,7 @@ it('keeps working when a primary fails over and rejoins', { timeout: TEST_MS }, 
   await endsWell(at, 'failovers')
 })
 
-it('keeps serving the queues of other primaries while one primary is down', { timeout: TEST_MS }, async () => {
+it('keeps serving the queues of other primaries while one primary is down', async () => {
   const at = await start(true)
   const [queue = ''] = at.queues
   const sick = await cluster.masterOf(at.slotOf(queue))
@@ -191,9 +188,7 @@ it('keeps serving the queues of other primaries while one primary is down', { ti
   await endsWell(at, 'split crew')
 })
 
-it('recovers from CLUSTERDOWN after two of three primaries restart', {
-  timeout: TEST_MS,
-}, async () => {
+it('recovers from CLUSTERDOWN after two of three primaries restart', async () => {
   const at = await start()
   const survivor = await cluster.masterOf(at.slotOf(at.queues[0] ?? ''))
   const roles = await Promise.all(cluster.nodes.map((node) => node.command('ROLE') as Promise<readonly unknown[]>))

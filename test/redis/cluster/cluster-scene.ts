@@ -9,7 +9,7 @@ import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { type Production, producer } from '../../chaos/crew.ts'
 import { type Ledger, readLedger, violations } from '../../chaos/ledgers/ledger.ts'
 import type { Child } from '../../support/child.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import { type RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import { type Dump, Dumper } from '../dump.ts'
 import { recount } from '../recount/recount.ts'
@@ -118,7 +118,7 @@ export class ClusterScene {
   async resumes(queue: string, jobs = 1): Promise<number> {
     const before = this.startsIn(queue)
     const sinceMs = performance.now()
-    await pollFor(`a job of ${queue} starts`, async () => (this.startsIn(queue) >= before + jobs ? true : undefined))
+    await retryUntil((see) => see(this.startsIn(queue)) >= before + jobs, `a job of ${queue} starts`)
     return performance.now() - sinceMs
   }
 
@@ -131,10 +131,10 @@ export class ClusterScene {
   async settle(): Promise<void> {
     for (const each of this.#producers) each.send('stop')
     await Promise.all(this.#producers.map((each) => each.line('done')))
-    await pollFor('all jobs are done', async () => {
+    await retryUntil(async (see) => {
       const { counts, total } = await this.hf.stats()
-      return counts.completed === total ? true : undefined
-    })
+      return see(counts.completed) === total
+    }, 'all jobs are done')
     expect(this.ledger().accepted.size).toBeGreaterThan(0)
     expect(await violations(this.hf, this.ledger(), WORKER.lease)).toEqual([])
     expect(recount(await dumpOf(this.cluster, this.stage.namespace), this.stage.namespace)).toEqual([])
@@ -155,7 +155,7 @@ export class ClusterScene {
     for (const queue of this.queues) {
       const sinceMs = performance.now()
       const { id } = await this.hf.enqueue(task, {}, { queue })
-      await pollFor('an idle worker starts it', async () => (this.ledger().runs.has(id) ? true : undefined))
+      await retryUntil(() => this.ledger().runs.has(id), 'an idle worker starts it')
       longest = Math.max(longest, performance.now() - sinceMs)
     }
     return longest

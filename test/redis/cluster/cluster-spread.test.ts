@@ -4,8 +4,7 @@
  */
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { eventsOf } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { eventsOf, retryUntil } from '../../support/event.ts'
 import { RedisCluster } from '../../support/servers/redis-cluster.ts'
 import { recount } from '../recount/recount.ts'
 import { RedisStage } from '../stage.ts'
@@ -69,19 +68,19 @@ it('runs all operations on five queues without a CROSSSLOT error', async () => {
   const worker = await hf.worker({ handlers, reap: 50 })
   const errors = eventsOf(worker, 'error')
   const isDown = async (left: number): Promise<true> =>
-    pollFor(`${left} are left`, async () => ((await hf.stats()).counts.queued === left ? true : undefined))
+    retryUntil(async (see) => see((await hf.stats()).counts.queued) === left, `${left} are left`)
   await isDown(21)
   await hf.resume('mail')
   await isDown(0)
   await hf.retryNow(later.id)
   await hf.maintain()
   expect((await hf.health()).store.details).toMatchObject({ cluster: true })
-  await pollFor('all have ended', async () => {
+  await retryUntil(async () => {
     const { counts } = await hf.stats()
     return counts.completed === 101 && counts.dlq === 5 ? true : undefined
-  })
+  }, 'all have ended')
   for (const { id } of failing) await hf.replay(id)
-  await pollFor('replays have ended', async () => ((await hf.stats()).counts.dlq === 10 ? true : undefined))
+  await retryUntil(async (see) => see((await hf.stats()).counts.dlq) === 10, 'replays have ended')
   expect(await hf.attempts(waiting[0]?.id ?? '')).toHaveLength(1)
   await worker.stop()
   expect(errors).toEqual([])
@@ -96,8 +95,8 @@ it('opens one connection per primary and one blocking connection per process', a
   const handlers = tasks.map((task) => handle(task, () => {}))
   const workers = await Promise.all([hf.worker({ handlers }), hf.worker({ handlers })])
   await hf.enqueueMany(requests(20))
-  await pollFor('all have ended', async () => ((await hf.stats()).counts.queued === 0 ? true : undefined))
-  await pollFor('the wait', async () => ((await hf.health()).store.details?.hints === true ? true : undefined))
+  await retryUntil(async (see) => see((await hf.stats()).counts.queued) === 0, 'all have ended')
+  await retryUntil(async () => (await hf.health()).store.details?.hints === true, 'the wait')
   const counts = await connections(stage.namespace)
   expect([...counts].sort()).toEqual([1, 1, 2])
   expect(sum(counts)).toBe(3 + 1)

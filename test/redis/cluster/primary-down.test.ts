@@ -5,9 +5,8 @@ import { openBackend } from '#dist/src/backends/open.js'
 import { registryKey } from '#dist/src/backends/redis/key.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import { eventually, gate } from '../../support/event.ts'
+import { eventually, gate, retryUntil } from '../../support/event.ts'
 import { healthNaming } from '../../support/health.ts'
-import { pollFor } from '../../support/poll.ts'
 import { claimOf } from '../../support/protocol.ts'
 import { RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import { RedisStage } from '../stage.ts'
@@ -62,7 +61,7 @@ it.each([
       to.flatMap((queue) => ['plain', 'steps'].map((input) => ({ job: task, input, options: { queue, ...options } }))),
     )
   const [interrupted, running] = [await add([down]), await add(others)]
-  await eventually(() => runs.length === 6, 'all jobs have started')
+  await eventually((see) => see(runs.length) === 6, 'all jobs have started')
 
   await node[fault]()
   outage.open()
@@ -112,16 +111,18 @@ it('releases the jobs of a claim whose reply was lost with the primary', async (
   stage.defer(() => raw.close())
   const { id } = await hf.enqueue(task, 'plain', { queue: down })
   const claim = (nonce: string, resend: boolean) =>
-    pollFor('a claim is answered', () =>
-      raw.call('job.ackAndClaim', { acks: [], claims: [claimOf({ queues, nonce, leaseMs: 300_000 })], resend }).then(
-        ({ claimResults }) => claimResults[0],
-        () => undefined,
-      ),
+    retryUntil(
+      () =>
+        raw.call('job.ackAndClaim', { acks: [], claims: [claimOf({ queues, nonce, leaseMs: 300_000 })], resend }).then(
+          ({ claimResults }) => claimResults[0],
+          () => undefined,
+        ),
+      'a claim is answered',
     )
   expect((await claim('lost', false)).jobs).toMatchObject([{ id }])
   await node.kill()
   expect(await claim('lost', true)).toMatchObject({ jobs: [], unavailable: [down] })
   await bringBack()
-  const job = await pollFor('the job is claimed again', async () => (await claim('next', true)).jobs[0])
+  const job = await retryUntil(async () => (await claim('next', true)).jobs[0], 'the job is claimed again')
   expect(job).toMatchObject({ id, attempt: 1 })
 })

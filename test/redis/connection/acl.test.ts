@@ -4,7 +4,7 @@ import { connect, defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { aclRules, CONDITIONAL, redisCommands } from '../../../scripts/redis-commands.mjs'
-import { eventually, rejection } from '../../support/event.ts'
+import { eventually, rejection, within } from '../../support/event.ts'
 import { claimOne, complete, put, sendAck } from '../../support/protocol.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { silent } from '../../support/silent.ts'
@@ -151,7 +151,7 @@ describe('a user with exactly these commands', () => {
     const hf = await connect(url, { namespace: NAMESPACE, logger: silent })
     const double = defineJob<number, number>('double')
     await hf.worker({ handlers: [handle(double, (n) => n * 2)] })
-    expect(await (await hf.enqueue(double, 21)).result({ timeout: '5s' })).toBe(42)
+    expect(await within((await hf.enqueue(double, 21)).result(), 'the result')).toBe(42)
     await hf.close()
     expect(await denied()).toEqual([])
   })

@@ -6,7 +6,7 @@ import { defineJob, handle } from 'holdfast'
 import { Redis } from 'ioredis'
 import { pino } from 'pino'
 import { afterEach, expect, it } from 'vitest'
-import { eventually } from '../../support/event.ts'
+import { eventually, within } from '../../support/event.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { RedisStage } from '../stage.ts'
 
@@ -50,7 +50,7 @@ it('works on a sharded service that reports a single server, by not mixing queue
     queues.flatMap((queue) => [1, 2].map((input) => ({ job: 'task', input, options: { queue } }))),
   )
   await hf.worker({ handlers: [handle(defineJob('task'), (input) => input)], queues, reap: 50 })
-  expect(await Promise.all(jobs.map((job) => job.result({ timeout: '10s' })))).toEqual([1, 2, 1, 2, 1, 2])
+  expect(await Promise.all(jobs.map((job) => within(job.result(), 'the result')))).toEqual([1, 2, 1, 2, 1, 2])
   expect((await hf.stats()).counts).toMatchObject({ completed: 6 })
   expect((await hf.health()).ok).toBe(true)
 })

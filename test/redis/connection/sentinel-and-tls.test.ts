@@ -54,12 +54,12 @@ describe('a primary behind Sentinels', () => {
         changes += 1
       })
       expect(await store.run(INCREMENT, ['n'], [])).toBe(1)
-      await eventually(async () => (await replica.command('GET', 'n')) === '1', 'the copy')
+      await eventually(async (see) => see(await replica.command('GET', 'n')) === '1', 'the copy')
       await knowsReplica(sentinel.port)
       await ask(sentinel.port, 'DEBUG', ...SHORT_TILT.map(String))
       await primary.kill()
       // The store detects the change without any call being made.
-      await eventually(() => changes === 1, 'the change', 15_000)
+      await eventually(() => changes === 1, 'the change')
       await store.settled()
       const count = await eventually(() => store.run(INCREMENT, ['n'], []).catch(() => null), 'the new primary')
       expect(Number(count)).toBe(2)
@@ -96,7 +96,6 @@ async function knowsReplica(port: number): Promise<void> {
   await eventually(
     async () => ((await ask(port, 'REPLICAS', 'main')) as unknown[]).length === 1,
     'the replica that Sentinel knows',
-    15_000,
   )
 }
 

@@ -67,8 +67,8 @@ describe('an error reply', () => {
     const other = await open(server.url)
     const loop = failureOf(other.run(scriptOf('while true do end', false), ['n'], []))
     await eventually(
-      async () =>
-        (await failureOf(store.run(INCREMENT, ['n'], []).then(() => Promise.reject(new Error('ran'))))).reply ===
+      async (see) =>
+        see((await failureOf(store.run(INCREMENT, ['n'], []).then(() => Promise.reject(new Error('ran'))))).reply) ===
         'BUSY',
       'BUSY',
     )

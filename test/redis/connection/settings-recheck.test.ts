@@ -9,8 +9,7 @@ import { SettingsCheck } from '#dist/src/backends/redis/connection/settings-chec
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import { eventually } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { eventually, retryUntil } from '../../support/event.ts'
 import { RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { INCREMENT, open, type Warning } from '../opening.ts'
@@ -77,7 +76,7 @@ test.each([
   const store = await open(server.url, {}, warnings)
   await server.kill()
   await server.restart()
-  await pollFor('a call after the restart', () => store.run(INCREMENT, ['n'], []))
+  await retryUntil(() => store.run(INCREMENT, ['n'], []), 'a call after the restart')
   await reconnect(store, server)
   expect(codes(warnings)).toEqual(expected)
 })
@@ -91,7 +90,7 @@ test('checks the settings of a replica that is promoted in a Cluster', async () 
   expect(warnings).toEqual([])
   expect(store.facts()).toMatchObject({ maxmemoryPolicy: 'noeviction', isCluster: true })
   const { promoted } = await cluster.failover(slotOf('{a}n'))
-  await pollFor('a call after the failover', () => store.run(INCREMENT, ['{a}n'], []))
+  await retryUntil(() => store.run(INCREMENT, ['{a}n'], []), 'a call after the failover')
   expect(codes(warnings)).toEqual(['WRITES_MAY_BE_LOST', 'EVICTION_POLICY'])
   expect(warnings[0]?.message).toContain(`127.0.0.1:${promoted.port} has failed over`)
   expect(warnings[1]?.message).toContain(`127.0.0.1:${promoted.port} evicts keys`)

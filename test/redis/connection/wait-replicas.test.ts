@@ -9,9 +9,8 @@ import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import { rejection } from '../../support/event.ts'
+import { rejection, retryUntil } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { pollFor } from '../../support/poll.ts'
 import { definition, put } from '../../support/protocol.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { ECHO, INCREMENT, open } from '../opening.ts'
@@ -29,11 +28,11 @@ beforeEach(async () => {
   primary = await stage.server()
   replica = await stage.server({ replicaOf: primary })
   url = `${primary.url}?waitReplicas=1`
-  await pollFor('the replica follows', async () => ((await primary.command('WAIT', 1, 100)) === 1 ? true : undefined))
+  await retryUntil(async () => (await primary.command('WAIT', 1, 100)) === 1, 'the replica follows')
   // A primary counts a new replica before it forwards writes to it. On a busy machine, forwarding can start a second
   // later, which is longer than a write waits for its confirmation.
   await primary.command('SET', 'forwarded', 1)
-  await pollFor('the replica receives writes', async () => (await replica.command('GET', 'forwarded')) ?? undefined)
+  await retryUntil(async () => (await replica.command('GET', 'forwarded')) ?? undefined, 'the replica receives writes')
 })
 afterEach(() => stage.clear())
 
@@ -58,7 +57,7 @@ test('resolves an enqueue only once the replica has the job', async () => {
     isAccepted = true
     return id
   })
-  await pollFor('the primary has it', async () => ((await jobsOn(primary)) === 21 ? true : undefined))
+  await retryUntil(async (see) => see(await jobsOn(primary)) === 21, 'the primary has it')
   expect(isAccepted).toBe(false)
   await replica.resume()
   expect((await hf.get(await accepted))?.state).toBe('queued')
@@ -106,15 +105,13 @@ test('fails concurrent writes in time while the replica is frozen, without affec
   const idOf = async (): Promise<number> => Number(await store.command('CLIENT', '', ['ID']))
   const before = await idOf()
   // On a busy machine, a replica that has just started or resumed confirms late. Wait until it is responsive.
-  const inTouch = (): Promise<unknown> => pollFor('the replica confirms', () => store.run(INCREMENT, ['touch'], []))
+  const inTouch = (): Promise<unknown> => retryUntil(() => store.run(INCREMENT, ['touch'], []), 'the replica confirms')
   await inTouch()
   expect(await store.run(INCREMENT, ['n'], [])).toBe(1)
   await replica.pause()
   const startedMs = performance.now()
   const first = failureOf(store.run(INCREMENT, ['n'], []))
-  await pollFor('it waits for the replica', async () =>
-    (await primary.command('GET', 'n')) === '2' ? true : undefined,
-  )
+  await retryUntil(async (see) => see(await primary.command('GET', 'n')) === '2', 'it waits for the replica')
   const others = Array.from({ length: 50 }, () => failureOf(store.run(INCREMENT, ['n'], [])))
   const read = store.run(ECHO, ['n'], ['x'])
   for (const failure of await Promise.all([first, ...others]))

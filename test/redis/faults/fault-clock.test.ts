@@ -2,8 +2,7 @@
 import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import type { ServerClock } from '../../support/clock/server-clock.ts'
-import { gate } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { gate, retryUntil } from '../../support/event.ts'
 import { QUICK, RedisStage, unexplained } from '../stage.ts'
 
 // Guarantees: D7.
@@ -40,15 +39,15 @@ async function scene(): Promise<Scene & { readonly held: string }> {
   })
   const worker = await hf.worker({ handlers: [handler], ...QUICK })
   const { id: held } = await hf.enqueue(task, { holds: true })
-  await pollFor('it runs', async () => (ran.includes(held) ? true : undefined))
+  await retryUntil(() => ran.includes(held), 'it runs')
   return { clock, hf, worker, ran, epochs, held, release: () => released.open() }
 }
 
 const done = (hf: Holdfast, ids: readonly string[]): Promise<true> =>
-  pollFor('the jobs are done', async () => {
+  retryUntil(async () => {
     const states = await Promise.all(ids.map(async (id) => (await hf.get(id))?.state))
-    return states.every((state) => state === 'completed') ? true : undefined
-  })
+    return states.every((state) => state === 'completed')
+  }, 'the jobs are done')
 
 const jumps = [
   ['+60 s', 60 * SECOND],

@@ -6,8 +6,7 @@ import { defineJob, type Holdfast, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { everyJob } from '../../chaos/ledgers/ledger.ts'
-import { codeOf, eventsOf, gate } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { codeOf, eventsOf, gate, retryUntil, within } from '../../support/event.ts'
 import type { FaultProxy } from '../../support/servers/proxy.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, RedisStage } from '../stage.ts'
@@ -34,20 +33,20 @@ async function pair(): Promise<Pair> {
   const primary = await stage.server()
   const link = await stage.proxy(primary)
   const replica = await stage.server({ replicaOf: link })
-  await pollFor('the replica has its data', async () => {
+  await retryUntil(async () => {
     const [role, , , state] = (await replica.command('ROLE')) as readonly unknown[]
     return role === 'slave' && state === 'connected' ? true : undefined
-  })
+  }, 'the replica has its data')
   return { primary, replica, link }
 }
 
 const caughtUp = (primary: RedisServer, replica: RedisServer): Promise<true> =>
-  pollFor('the replica has all', async () => {
+  retryUntil(async () => {
     const offsetOf = async (server: RedisServer, name: string): Promise<string | undefined> =>
       new RegExp(`${name}:(\\d+)`).exec(String(await server.command('INFO', 'replication')))?.[1]
     const [sent, had] = [await offsetOf(primary, 'master_repl_offset'), await offsetOf(replica, 'slave_repl_offset')]
     return sent !== undefined && sent === had ? true : undefined
-  })
+  }, 'the replica has all')
 
 /** Starts a worker that holds each job until `release` is called, and records the epoch of each claim. */
 async function holdingWorker(hf: Holdfast, queues: readonly string[]) {
@@ -72,7 +71,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   const safe = await holdingWorker(hf, ['default'])
   const [held, delayed] = [await hf.enqueue(task, 'held'), await hf.enqueue(task, 'delayed', { delay: '1h' })]
   const claimedTooLate = await hf.enqueue(late, 'its claim is lost')
-  await pollFor('one job runs', async () => (safe.claimResults.length === 1 ? true : undefined))
+  await retryUntil(() => safe.claimResults.length === 1, 'one job runs')
   await caughtUp(primary, replica)
 
   link.set('blackhole')
@@ -82,7 +81,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   ])
   const unsafe = await holdingWorker(hf, ['late'])
   const lostEvents = eventsOf(unsafe.worker, 'lost')
-  await pollFor('its job runs', async () => (unsafe.claimResults.length === 1 ? true : undefined))
+  await retryUntil(() => unsafe.claimResults.length === 1, 'its job runs')
 
   const sent: string[] = []
   const { lease_renew, job_ack_and_claim, job_claim } = loadCatalog()
@@ -100,9 +99,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   proxy.reset()
   sent.length = 0
 
-  await pollFor('the job whose claim was lost is granted again', async () =>
-    unsafe.claimResults.length === 2 ? true : undefined,
-  )
+  await retryUntil((see) => see(unsafe.claimResults.length) === 2, 'the job whose claim was lost is granted again')
   expect(sent[0]).toBe('renewal')
   expect(lostEvents.map(({ jobId }) => jobId)).toEqual([claimedTooLate.id])
   const [before, after] = unsafe.claimResults
@@ -110,7 +107,7 @@ it('renews leases first, rejects stale tokens and has no trace of lost jobs afte
   expect(after?.epoch).toBeGreaterThan(before?.epoch ?? 0)
   safe.release()
   unsafe.release()
-  await pollFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
+  await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 2, 'both are done')
 
   expect(safe.claimResults.length).toBe(1)
   expect((await hf.get(held.id))?.output).toBe(safe.claimResults[0]?.epoch)
@@ -147,19 +144,19 @@ it('reruns a topic job whose ack was lost before its followers, and fences off t
   const worker = await hf.worker({ handlers: [handler], lease: 3_000, reap: 200, poll: 200, killGrace: '1m' })
   const lost = eventsOf(worker, 'lost')
   const jobs = await hf.enqueueMany([1, 2, 3].map((input) => ({ job: order, input })))
-  await pollFor('the head runs', async () => (started.length === 1 ? true : undefined))
+  await retryUntil(() => started.length === 1, 'the head runs')
   await caughtUp(primary, replica)
 
   link.set('blackhole')
   first.open()
-  await pollFor('the next one runs', async () => (started.length === 2 ? true : undefined))
+  await retryUntil((see) => see(started.length) === 2, 'the next one runs')
   await primary.kill()
   await replica.command('REPLICAOF', 'NO', 'ONE')
   proxy.retarget(replica)
 
-  await Promise.all(jobs.map((job) => job.result({ timeout: '20s' })))
+  await Promise.all(jobs.map((job) => within(job.result(), 'the result')))
   second.open()
-  await pollFor('it hears of its loss', async () => (lost.length > 0 ? true : undefined))
+  await retryUntil(() => lost.length > 0, 'it hears of its loss')
   expect(lost.map(({ jobId }) => jobId)).toEqual([jobs[1]?.id])
   const outputs = await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.output))
   expect(started).toEqual([1, 2, 1, 2, 3])
@@ -173,15 +170,15 @@ it('resumes without losing jobs or results after the server was briefly a read-o
   const hf = await stage.client(server.url)
   const { claimResults, release } = await holdingWorker(hf, ['default'])
   const { id } = await hf.enqueue(task, 'under way')
-  await pollFor('it runs', async () => (claimResults.length === 1 ? true : undefined))
+  await retryUntil(() => claimResults.length === 1, 'it runs')
   await server.command('REPLICAOF', '127.0.0.1', '1')
   const enqueued = hf.enqueue(task, 'meanwhile')
   release()
-  await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+  await retryUntil(async () => ((await hf.health()).ok ? undefined : true), 'health() reports the failure')
   await server.command('REPLICAOF', 'NO', 'ONE')
   const since = performance.now()
   const other = await enqueued
-  await pollFor('both are done', async () => ((await hf.stats()).counts.completed === 2 ? true : undefined))
+  await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 2, 'both are done')
   expect(performance.now() - since).toBeLessThan(5_000)
   // On a busy machine the lease may expire meanwhile. The job then runs again, and its history shows why.
   const expired = (await hf.attempts(id)).filter(({ failure }) => failure?.code === 'LEASE_EXPIRED')

@@ -5,9 +5,8 @@
 import { defineJob, handle } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
 import { FullDisk } from '../../support/disk/full-disk.ts'
-import { eventsOf, gate, rejection } from '../../support/event.ts'
+import { eventsOf, gate, rejection, retryUntil } from '../../support/event.ts'
 import { healthNaming } from '../../support/health.ts'
-import { pollFor } from '../../support/poll.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, QUICK, RedisStage } from '../stage.ts'
 
@@ -51,15 +50,16 @@ describe('at maxmemory', () => {
     const held = await hf.enqueue(task, 'small')
     const worker = await hf.worker({ handlers: [handler], ...QUICK, concurrency: 1, prefetch: 0 })
     const [lost, completed] = [eventsOf(worker, 'lost'), eventsOf(worker, 'completed')]
-    await pollFor('one job runs', async () => (running === 1 ? true : undefined))
+    await retryUntil(() => running === 1, 'one job runs')
     await limitMemory(server, 2_000_000)
     const { ids, error } = await fill(hf)
     expect(error).toMatchObject({ code: 'STORE_FULL', retryable: true, details: { outcome: 'notDone' } })
     expect(ids.length).toBeGreaterThan(5)
     expect((await hf.stats()).total).toBe(ids.length + 1)
     const expiresAt = (await hf.get(held.id))?.leaseExpiresAt ?? 0
-    await pollFor('the lease is renewed twice', async () =>
-      ((await hf.get(held.id))?.leaseExpiresAt ?? 0) > expiresAt + QUICK.lease / 2 ? true : undefined,
+    await retryUntil(
+      async (see) => see((await hf.get(held.id))?.leaseExpiresAt ?? 0) > expiresAt + QUICK.lease / 2,
+      'the lease is renewed twice',
     )
     // Check the batch before cancelling a job, because the memory freed by one cancellation lets small jobs fit again.
     expect(
@@ -76,15 +76,15 @@ describe('at maxmemory', () => {
     expect(await miscounts(server, stage.namespace)).toEqual([])
     expect(await hf.cancel(ids.at(-1) ?? '')).toBe('cancelled')
     release.open()
-    await pollFor('all is worked off', async () => ((await hf.stats()).total === 0 ? true : undefined))
+    await retryUntil(async (see) => see((await hf.stats()).total) === 0, 'all is worked off')
     // The worker emits `completed` when its ack is answered, which can be after the store shows the result.
-    await pollFor('the last ack is answered', async () => (completed.length >= ids.length ? true : undefined))
+    await retryUntil((see) => see(completed.length) >= ids.length, 'the last ack is answered')
     expect(running).toBe(ids.length)
     expect(lost).toEqual([])
     expect(completed.length).toBe(ids.length)
     expect(await miscounts(server, stage.namespace)).toEqual([])
     const late = await hf.enqueue(task, PAYLOAD)
-    await pollFor('a new one runs', async () => ((await hf.get(late.id)) === null ? true : undefined))
+    await retryUntil(async () => (await hf.get(late.id)) === null, 'a new one runs')
   })
 })
 
@@ -101,7 +101,7 @@ describe('at maxmemory while jobs run', () => {
     })
     const jobs = await Promise.all([1, 2, 3].map((input) => hf.enqueue(task, input, { maxAttempts: 1 })))
     await hf.worker({ handlers: [handler], ...QUICK, lease: '30s' })
-    await pollFor('all run', async () => ((await hf.stats()).counts.running === 3 ? true : undefined))
+    await retryUntil(async (see) => see((await hf.stats()).counts.running) === 3, 'all run')
     await limitMemory(server, 0)
     expect(await rejection(hf.enqueue(task, PAYLOAD))).toMatchObject({ code: 'STORE_FULL' })
     full.open()
@@ -144,23 +144,25 @@ describe('with a full disk', () => {
     const { disk, server, hf, ran } = await onFullDisk('everysec')
     const observer = await stage.client(server.url)
     const first = await hf.enqueue(task, 1)
-    await pollFor('it ran', async () => ((await hf.get(first.id))?.state === 'completed' ? true : undefined))
+    await retryUntil(async (see) => see((await hf.get(first.id))?.state) === 'completed', 'it ran')
     await disk.fill()
-    const refused = await pollFor('an enqueue is refused', () =>
-      hf.enqueue(task, 2).then(
-        () => undefined,
-        (error: unknown) => error,
-      ),
+    const refused = await retryUntil(
+      () =>
+        hf.enqueue(task, 2).then(
+          () => undefined,
+          (error: unknown) => error,
+        ),
+      'an enqueue is refused',
     )
     expect(refused).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true, details: { reply: 'MISCONF' } })
-    await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+    await retryUntil(async () => ((await hf.health()).ok ? undefined : true), 'health() reports the failure')
     await healthNaming(observer, /^writes_refused: .*MISCONF/)
     await disk.free()
-    await pollFor('an enqueue is taken', () => hf.enqueue(task, 3).then(() => true as const))
-    await pollFor('all is done', async () => {
+    await retryUntil(() => hf.enqueue(task, 3).then(() => true as const), 'an enqueue is taken')
+    await retryUntil(async (see) => {
       const { counts, total } = await hf.stats()
-      return counts.completed === total ? true : undefined
-    })
+      return see(counts.completed) === total
+    }, 'all is done')
     expect((await hf.health()).ok).toBe(true)
     expect(new Set(ran).size).toBe(ran.length)
   })
@@ -172,12 +174,12 @@ describe('with a full disk', () => {
     for (let n = 0; n < 20; n += 1) accepted.push((await hf.enqueue(task, n)).id)
     await disk.fill()
     expect(await rejection(hf.enqueue(task, 'too late'))).toMatchObject({ code: 'STORE_UNAVAILABLE', retryable: true })
-    await pollFor('the server has ended', async () => (server.pid === null ? true : undefined))
+    await retryUntil(() => server.pid === null, 'the server has ended')
     await disk.free()
     await server.restart()
-    await pollFor('the queue is resumed', () => hf.resume('default').then(() => true as const))
+    await retryUntil(() => hf.resume('default').then(() => true as const), 'the queue is resumed')
     for (const id of accepted) {
-      await pollFor('it is done', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+      await retryUntil(async (see) => see((await hf.get(id))?.state) === 'completed', 'it is done')
     }
   })
 })

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { type Ledger, readLedger, violations } from '../../chaos/ledgers/ledger.ts'
 import { Child } from '../../support/child.ts'
-import { pollFor } from '../../support/poll.ts'
+import { retryUntil } from '../../support/event.ts'
 import type { FaultProxy } from '../../support/servers/proxy.ts'
 import { miscounts, QUICK, RedisStage } from '../stage.ts'
 
@@ -41,10 +41,10 @@ async function scene(): Promise<Scene> {
   // Preload the scripts. Otherwise the first reply to each would be NOSCRIPT.
   for (const { source } of Object.values(scripts)) await server.command('SCRIPT', 'LOAD', source)
   const settle = async (): Promise<void> => {
-    await pollFor('all jobs are done', async () => {
+    await retryUntil(async (see) => {
       const { counts, total } = await hf.stats()
-      return counts.completed === total ? true : undefined
-    })
+      return see(counts.completed) === total
+    }, 'all jobs are done')
     expect(await violations(hf, readLedger(path), QUICK.lease)).toEqual([])
     expect(await miscounts(server, stage.namespace)).toEqual([])
   }
@@ -73,7 +73,7 @@ const isCall =
 describe('a process is killed between a request and its reply', () => {
   const ends = ['dropRequests', 'dropReplies'] as const
   const hit = ({ counters }: FaultProxy): Promise<true> =>
-    pollFor('the request came', async () => (counters.droppedRequests + counters.droppedReplies > 0 ? true : undefined))
+    retryUntil(() => counters.droppedRequests + counters.droppedReplies > 0, 'the request came')
 
   it.each(ends)('enqueue with %s: the next process reuses the key, and one job exists', async (mode) => {
     const { hf, proxy, path, url, crew, settle, ledger } = await scene()
@@ -143,10 +143,10 @@ it('renews first after being frozen past the lease, reports the loss, and stores
   }
   proxy.set({ mode: 'dropRequests', when })
   const frozen = crew(proxy.url)
-  await pollFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
+  await retryUntil(() => ledger().runs.has(id), 'it runs')
   frozen.signal('SIGSTOP')
   crew(url, LONG_LEASE)
-  await pollFor('the other one has done it', async () => ((await hf.get(id))?.state === 'completed' ? true : undefined))
+  await retryUntil(async (see) => see((await hf.get(id))?.state) === 'completed', 'the other one has done it')
   sent.length = 0
   frozen.signal('SIGCONT')
   await frozen.line('lost')
@@ -160,7 +160,7 @@ it('keeps the job and reports the block when a handler blocks the event loop for
   const blocked = crew(url)
   await blocked.line('ready')
   const { id } = await hf.enqueue(task, { blockMs: 3 * QUICK.lease })
-  await pollFor('it runs', async () => (ledger().runs.has(id) ? true : undefined))
+  await retryUntil(() => ledger().runs.has(id), 'it runs')
   crew(url)
   await settle()
   await blocked.line('blocked')

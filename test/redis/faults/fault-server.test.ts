@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { afterEach, describe, expect, it } from 'vitest'
-import { eventsOf, rejection } from '../../support/event.ts'
-import { pollFor } from '../../support/poll.ts'
+import { eventsOf, rejection, retryUntil } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { miscounts, QUICK, RedisStage, unexplained } from '../stage.ts'
 
@@ -43,10 +43,10 @@ async function enqueue(hf: Holdfast, count: number, workMs?: number): Promise<re
 }
 
 const allDone = (hf: Holdfast): Promise<true> =>
-  pollFor('all jobs are done', async () => {
+  retryUntil(async (see) => {
     const { counts, total } = await hf.stats()
-    return counts.completed === total ? true : undefined
-  })
+    return see(counts.completed) === total
+  }, 'all jobs are done')
 
 /** Enqueues small batches while `disturb` runs. Then asserts that no job is missing and every run had a claim. */
 async function live(crew: Crew, rounds: number, disturb: () => Promise<unknown>): Promise<void> {
@@ -81,9 +81,7 @@ it('reports that maxclients is reached, and recovers when connections are free',
   await Promise.all(others.map((socket) => new Promise((resolve) => socket.once('connect', resolve))))
   await server.command('CONFIG', 'SET', 'maxclients', 4)
   proxy.reset()
-  await expect
-    .poll(async () => (await hf.health()).store.error, { timeout: 10_000, interval: 10 })
-    .toMatch(/maxclients|max number of clients/)
+  await expectEventually(async () => (await hf.health()).store.error).toMatch(/maxclients|max number of clients/)
   for (const socket of others) socket.destroy()
   await enqueue(hf, 3)
   await allDone(hf)
@@ -94,8 +92,9 @@ async function slowToLoad(): Promise<RedisServer> {
   const server = await stage.server({ args: DEBUG, config: ['loading-process-events-interval-bytes 1024'] })
   await server.command('DEBUG', 'POPULATE', 10_000)
   await server.command('BGREWRITEAOF')
-  await pollFor('the log is rewritten', async () =>
-    String(await server.command('INFO', 'persistence')).includes('aof_rewrite_in_progress:0') ? true : undefined,
+  await retryUntil(
+    async () => String(await server.command('INFO', 'persistence')).includes('aof_rewrite_in_progress:0'),
+    'the log is rewritten',
   )
   await appendFile(join(server.folder, 'redis.conf'), 'key-load-delay 200\n')
   return server
@@ -107,10 +106,10 @@ it('survives SIGKILL and a slow restart, and a new client waits until loading en
   const ids = await enqueue(crew.hf, 20, 5)
   await server.kill()
   const restarted = server.restart()
-  await pollFor('it is loading', async () => {
+  await retryUntil(async () => {
     const error = await rejection(server.command('PING'))
     return error.message.startsWith('LOADING') ? true : undefined
-  })
+  }, 'it is loading')
   const late = await stage.client(server.url)
   await restarted
   const more = await enqueue(late, 5)
@@ -177,7 +176,7 @@ describe('a server that rejects writes', () => {
       const server = await stage.server()
       const { hf, ran } = await start(server.url)
       const [underWay = ''] = await enqueue(hf, 1, 500)
-      await pollFor('it runs', async () => (ran.length === 1 ? true : undefined))
+      await retryUntil(() => ran.length === 1, 'it runs')
       const hasty = await stage.client(server.url, { callDeadline: 300 })
       for (const command of begin) await server.command(...command)
       expect(await rejection(hasty.enqueue(task, {}))).toMatchObject({
@@ -185,7 +184,7 @@ describe('a server that rejects writes', () => {
         retryable: true,
         details: { outcome: 'notDone' },
       })
-      await pollFor('health() reports the failure', async () => ((await hf.health()).ok ? undefined : true))
+      await retryUntil(async () => ((await hf.health()).ok ? undefined : true), 'health() reports the failure')
       for (const command of end) await server.command(...command)
       const ids = [underWay, ...(await enqueue(hf, 5))]
       await allDone(hf)
@@ -210,7 +209,7 @@ describe('lost wake-ups', () => {
         .filter((line) => line.includes('cmd=blpop'))
         .map((line) => /id=(\d+)/.exec(line)?.[1] ?? '')
       for (const each of blocked) await server.command('CLIENT', 'KILL', 'ID', each)
-      await pollFor('it ran', async () => (ran.includes(id) ? true : undefined))
+      await retryUntil(() => ran.includes(id), 'it ran')
       lateness.push(performance.now() - before)
     }
     await allDone(hf)

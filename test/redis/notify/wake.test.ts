@@ -74,7 +74,7 @@ test('wakes all idle workers in all processes for a topic job, because only one 
   const waiting = [1, 1, 1, 2]
   own.servers.answer = () => Promise.resolve(waiting.shift() ?? 2)
   own.wake.ready('a')
-  await eventually(() => waiting.length === 0, 'the last token')
+  await eventually((see) => see(waiting.length) === 0, 'the last token')
   expect(workers.map(({ heard }) => heard)).toEqual([['a'], [], ['a']])
   own.wake.ready('a')
   expect(own.tokens()).toEqual(['a', 'a', 'a', 'a', 'a'])
@@ -105,7 +105,7 @@ test('passes on a token that arrives after the worker became busy, and stops wai
   const { heard, subscription } = worker(own, ['a'])
   subscription.want(false)
   own.servers.waits[0]?.end(wakeKey('ns', 'a'))
-  await eventually(() => own.tokens().length > 0, 'the token', 2_000)
+  await eventually(() => own.tokens().length > 0, 'the token', { idleMs: 2_000 })
   expect(own.tokens()).toEqual(['a'])
   expect(heard).toEqual([])
   expect(own.servers.waits).toHaveLength(1)
@@ -160,7 +160,7 @@ test('clears a backlog of tokens in one call, except for topics, and makes the w
   const queues = Array.from({ length: 100 }, (_, index) => `l${index}`)
   const { heard } = worker(own, [...queues, 'topic'])
   for (const [index, queue] of queues.slice(0, 32).entries()) {
-    await eventually(() => own.servers.waits.length > index, 'the next wait')
+    await eventually((see) => see(own.servers.waits.length) > index, 'the next wait')
     own.servers.waits[index]?.end(wakeKey('ns', queue))
   }
   await eventually(() => heard.includes(null), 'a look at all queues')

@@ -73,7 +73,7 @@ describe.each(['inline', 'thread', 'process'] as const)('%s', (isolation) => {
       },
     ])
     const job = await tenants.run('acme', () => ref.send('workflow', null))
-    await eventually(async () => (await hf.get(job.id))?.state === 'scheduled', 'the sleep')
+    await eventually(async (see) => see((await hf.get(job.id))?.state) === 'scheduled', 'the sleep')
     await harness.advance(11 * MINUTE)
     await job.result()
     expect(await changesIn(hf)).toEqual({ state: ['workflow', 2], timers: ['workflow'], sent: ['workflow'] })

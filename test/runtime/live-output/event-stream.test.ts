@@ -91,7 +91,7 @@ test('responds before the first value, and stops watching when the viewer discon
   const { body } = await get()
   expect(listeners.size).toBe(2)
   await body?.cancel()
-  await eventually(() => listeners.size === 0, 'the end of the watch')
+  await eventually((see) => see(listeners.size) === 0, 'the end of the watch')
 })
 
 test('ends without a final event when the client closes, so that the viewer reconnects', async () => {
@@ -129,7 +129,7 @@ test('lets the HTTP server close while one viewer waits and another has stopped 
   onTestFinished(() => void response.on('error', () => {}).destroy())
   await within(once(server.close(), 'close'), 'the end of the server')
   expect([waiting.headers.get('connection'), await waiting.text()]).toEqual(['close', ':\n\n'])
-  await eventually(() => listeners.size === 0, 'the end of the watches')
+  await eventually((see) => see(listeners.size) === 0, 'the end of the watches')
 })
 
 test.each(['fails', 'hangs'])('responds while the store %s, and streams after it has recovered', async (fault) => {

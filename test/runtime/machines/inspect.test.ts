@@ -7,10 +7,11 @@ import { expect, it, onTestFinished } from 'vitest'
 import { type AnyStateMachine, assign, createMachine, fromPromise, fromTransition, raise, sendTo } from 'xstate'
 import { temporaryFolder } from '../../support/cli.ts'
 import { gate } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import { silent } from '../../support/silent.ts'
 
 const url = `sqlite:${join(temporaryFolder(), 'jobs.db')}`
-const poll = <T>(read: () => T) => expect.poll(read, { timeout: 20_000, interval: 5 })
+const poll = <T>(read: () => T) => expectEventually(read)
 
 async function open(machine: AnyStateMachine) {
   const definition = defineMachine(machine.id, machine)

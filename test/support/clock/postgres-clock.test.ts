@@ -1,8 +1,7 @@
 /** Tests can move the clock of a PostgreSQL server without affecting its timeouts. */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { rejection, within } from '../event.ts'
-import { pollFor } from '../poll.ts'
+import { isPendingAfter, rejection, retryUntil, within } from '../event.ts'
 import { PostgresServer } from '../servers/postgres-server.ts'
 import { ServerClock } from './server-clock.ts'
 
@@ -55,15 +54,12 @@ async function wait(setting: string): Promise<Wait> {
   const ended = rejection(waiter.query('SELECT pg_advisory_lock(1)')).finally(() => {
     hasEnded = true
   })
-  await pollFor('the wait', async () => {
+  await retryUntil(async () => {
     const { rowCount } = await holder.query("SELECT FROM pg_locks WHERE locktype = 'advisory' AND NOT granted")
     return rowCount === 1 || hasEnded || undefined
-  })
+  }, 'the wait')
   return { ended }
 }
-
-const isPending = async (work: Promise<unknown>, ms: number): Promise<boolean> =>
-  (await rejection(within(work.then(), 'an end', ms))).message.startsWith('an end: not within')
 
 describe('the clock of PostgreSQL', () => {
   it('moves both ways on open and new connections, and after a restart', async () => {
@@ -115,7 +111,7 @@ describe('timeouts under such a clock', () => {
   it('moving the clock forward does not time out a statement early', async () => {
     const { ended } = await wait('statement_timeout = 2000')
     clock.advance(HOUR)
-    expect(await isPending(ended, 500)).toBe(true)
+    expect(await isPendingAfter(ended, 500)).toBe(true)
     expect(await within(ended, 'the end')).toMatchObject({ code: '57014' })
   })
 
@@ -126,9 +122,9 @@ describe('timeouts under such a clock', () => {
     await waiter.query('SET statement_timeout = 1000')
     await waiter.query('SELECT 1')
     const never = new Promise(() => {})
-    expect(await isPending(never, 600)).toBe(true)
+    expect(await isPendingAfter(never, 600)).toBe(true)
     const ended = rejection(waiter.query('SELECT pg_advisory_lock(1)'))
-    expect(await isPending(ended, 700)).toBe(true)
+    expect(await isPendingAfter(ended, 700)).toBe(true)
     expect(await within(ended, 'the end')).toMatchObject({ code: '57014' })
   })
 

@@ -60,7 +60,7 @@ async function cutUnderLoad({ disk, settings = {}, hasCheckpoint = true, loss, s
       // The server was killed.
     }
   })
-  await within(isEnough.passed, 'enough rows', 60_000)
+  await within(isEnough.passed, 'enough rows', { progress: () => acknowledged.length })
   await server.kill()
   await Promise.all(runs)
   const result = await power.cut(server.folder, loss, seed)
@@ -73,15 +73,11 @@ async function cutUnderLoad({ disk, settings = {}, hasCheckpoint = true, loss, s
 const losses: readonly Loss[] = ['all', 'suffix', 'scattered']
 
 describe('a power cut of PostgreSQL', () => {
-  it.each(losses)(
-    'loses no acknowledged commit (loss of unsynced writes: %s)',
-    async (loss) => {
-      const outage = await cutUnderLoad({ loss, seed: 7 })
-      expect(outage.missing).toEqual([])
-      expect(outage.changes).toBeGreaterThan(ACKNOWLEDGED)
-    },
-    90_000,
-  )
+  it.each(losses)('loses no acknowledged commit (loss of unsynced writes: %s)', async (loss) => {
+    const outage = await cutUnderLoad({ loss, seed: 7 })
+    expect(outage.missing).toEqual([])
+    expect(outage.changes).toBeGreaterThan(ACKNOWLEDGED)
+  })
 
   it('loses commits with synchronous_commit off', async () => {
     const settings = { synchronous_commit: 'off', wal_writer_delay: '10s' }
@@ -89,11 +85,11 @@ describe('a power cut of PostgreSQL', () => {
     expect(outage.missing.length).toBeGreaterThan(0)
     expect(outage.checkpointed.length).toBeGreaterThan(0)
     expect(outage.missing.filter((n) => outage.checkpointed.includes(n))).toEqual([])
-  }, 90_000)
+  })
 
   it('loses commits on a disk that ignores fsync', async () => {
     // A server that trusted such a disk with a checkpoint would not even start again.
     const outage = await cutUnderLoad({ loss: 'all', seed: 1, disk: 'lying', hasCheckpoint: false })
     expect(outage.missing.length).toBeGreaterThan(ACKNOWLEDGED)
-  }, 90_000)
+  })
 })

@@ -7,7 +7,7 @@ import { createWriteStream } from 'node:fs'
 import { createRequire } from 'node:module'
 import { userInfo } from 'node:os'
 import { dirname } from 'node:path'
-import { within } from '../event.ts'
+import { isPendingAfter } from '../event.ts'
 import type { Account, Launch, ServerCommand } from './server-process.ts'
 
 const PULL_AND_START_MS = 180_000
@@ -72,7 +72,7 @@ export const launchInContainer =
     const { State: state } = await handle.inspect()
     let hasExited = false
     const exited = handle.wait().then(async () => {
-      await within(isLogged, 'the last words of a container', LAST_WORDS_MS).catch(() => {})
+      await isPendingAfter(isLogged, LAST_WORDS_MS).catch(() => {})
       hasExited = true
       await handle.remove({ force: true })
     })

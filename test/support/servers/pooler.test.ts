@@ -1,8 +1,7 @@
 /** Tests what works through the test transaction pooler, and what session state is lost. */
 import { Client, type ClientConfig } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { eventually, rejection, within } from '../event.ts'
-import { pollFor } from '../poll.ts'
+import { eventually, isPendingAfter, rejection, retryUntil, within } from '../event.ts'
 import { TransactionPooler } from './pooler.ts'
 import { PostgresServer } from './postgres-server.ts'
 
@@ -45,7 +44,7 @@ describe('the transaction pooler', () => {
     expect(await count()).toBe(8)
     expect(pooler.connections).toEqual({ clients: 8, backends: 2 })
     await some[0]?.end()
-    await eventually(() => pooler.connections.clients === 7, 'one has left')
+    await eventually((see) => see(pooler.connections.clients) === 7, 'one has left')
   })
 
   it('gives each transaction a different, exclusive connection', async () => {
@@ -67,7 +66,7 @@ describe('the transaction pooler', () => {
     const [one, two, three] = [await open(), await open(), await open()]
     await Promise.all([one.query('BEGIN'), two.query('BEGIN')])
     const late = pidOf(three)
-    expect((await rejection(within(late, 'a turn', 100))).message).toContain('not within')
+    expect(await isPendingAfter(late, 100)).toBe(true)
     const pid = await pidOf(one)
     await one.query('COMMIT')
     expect(await late).toBe(pid)
@@ -114,7 +113,7 @@ describe('the transaction pooler', () => {
     await client.query('BEGIN')
     await client.query('LOCK TABLE t')
     await client.end()
-    await pollFor('the lock', async () => ((await count()) === 0 ? true : undefined))
+    await retryUntil(async (see) => see(await count()) === 0, 'the lock')
     await eventually(() => pooler.connections.backends <= 1, 'its connection is gone')
     await pidOf(await open())
   })
@@ -125,7 +124,7 @@ describe('the transaction pooler', () => {
     const reported = new Promise<unknown>((resolve) => busy.once('error', resolve))
     await server.restart('immediate')
     expect(await within(reported, 'the loss')).toMatchObject({ code: expect.stringMatching(/^(57P0[12]|08P01)$/) })
-    await pollFor('a new connection', () => pidOf(idle))
+    await retryUntil(() => pidOf(idle), 'a new connection')
     const missing = server.urlOf({ port: pooler.port, database: 'missing' })
     expect(await rejection(open({ connectionString: missing }))).toMatchObject({
       code: '08P01',

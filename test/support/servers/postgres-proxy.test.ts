@@ -1,8 +1,8 @@
 /** Tests each proxy fault with PostgreSQL, from both the driver's and the server's side. */
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { eventually, rejection } from '../event.ts'
-import { pollFor } from '../poll.ts'
+import { eventually, rejection, retryUntil } from '../event.ts'
+import { expectEventually } from '../expect-eventually.ts'
 import { PostgresServer } from './postgres-server.ts'
 import { isAnswered, isQuery, isQueryOf } from './postgres-traffic.ts'
 import { FaultProxy } from './proxy.ts'
@@ -34,7 +34,6 @@ const backends = async (): Promise<number> =>
 
 const INSERT = { text: 'INSERT INTO t VALUES ($1)', values: [1] }
 const SHORT_TIMEOUT = { query_timeout: 500 }
-const WAIT = { timeout: 10_000, interval: 10 }
 const LOST = /ECONNRESET|terminated unexpectedly/
 
 describe('the fault proxy with PostgreSQL', () => {
@@ -67,14 +66,14 @@ describe('the fault proxy with PostgreSQL', () => {
     expect((await rejection(client.query({ text, values: [1] }))).message).toMatch(LOST)
     expect(await count()).toBe(0)
     await holder.end()
-    await pollFor('the row', async () => (await count()) === 1 || undefined)
+    await retryUntil(async () => (await count()) === 1, 'the row')
   })
 
   it('cutAfter: a partial request is not executed', async () => {
     const client = await open()
     proxy.set({ mode: 'cutAfter', side: 'requests', bytes: 40, when: isQueryOf('INSERT') })
     expect((await rejection(client.query(INSERT))).message).toMatch(LOST)
-    await pollFor('the end of its backend', async () => (await backends()) === 1 || undefined)
+    await retryUntil(async () => (await backends()) === 1, 'the end of its backend')
     expect(await count()).toBe(0)
   })
 
@@ -95,7 +94,7 @@ describe('the fault proxy with PostgreSQL', () => {
     await client.query(INSERT)
     proxy.set('blackhole')
     expect((await rejection(client.query({ text: 'COMMIT', ...SHORT_TIMEOUT }))).message).toBe('Query read timeout')
-    await expect.poll(backends, WAIT).toBe(2)
+    await expectEventually(backends).toBe(2)
     expect(await count()).toBe(0)
     proxy.set('pass')
     await (await open()).query(INSERT)
@@ -106,7 +105,7 @@ describe('the fault proxy with PostgreSQL', () => {
     const client = await open()
     proxy.set({ mode: 'dropReplies', when: isQuery })
     expect((await rejection(client.query({ ...INSERT, ...SHORT_TIMEOUT }))).message).toBe('Query read timeout')
-    await expect.poll(count, WAIT).toBe(1)
+    await expectEventually(count).toBe(1)
   })
 
   it('reset: an idle driver notices the reset', async () => {
@@ -114,6 +113,6 @@ describe('the fault proxy with PostgreSQL', () => {
     const lost = new Promise<Error>((resolve) => client.once('error', resolve))
     proxy.reset()
     expect((await lost).message).toMatch(LOST)
-    await eventually(() => proxy.connections === 0, 'no connection is left')
+    await eventually((see) => see(proxy.connections) === 0, 'no connection is left')
   })
 })

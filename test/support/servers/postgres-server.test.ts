@@ -8,8 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { eventually, rejection, within } from '../event.ts'
-import { pollFor } from '../poll.ts'
+import { eventually, isPendingAfter, rejection, retryUntil, within } from '../event.ts'
 import { areGone, childrenOf } from '../process-tree.ts'
 import { PostgresServer, type PostgresServerOptions } from './postgres-server.ts'
 import { service } from './services.ts'
@@ -81,7 +80,7 @@ describe('a private PostgreSQL server', () => {
     await shared.killBackend(rows[0]?.pid ?? 0)
     await asleep
     await within(isCutOff, 'the end of all connections')
-    const kept = await pollFor('the recovery', () => shared.query('SELECT n FROM kept'))
+    const kept = await retryUntil(() => shared.query('SELECT n FROM kept'), 'the recovery')
     expect(kept).toEqual([{ n: 1 }])
     expect(shared.pid).toBe(pid)
     expect((await rejection(shared.killBackend(process.pid))).message).toMatch(/was not started by|took no/)
@@ -91,8 +90,7 @@ describe('a private PostgreSQL server', () => {
     const client = await shared.connect()
     await shared.pause()
     const answers = [client.query('SELECT 1').then(String), shared.query('SELECT 1').then(String)]
-    for (const answer of answers)
-      expect((await rejection(within(answer, 'an answer', 200))).message).toMatch(/^an answer: not within/)
+    for (const answer of answers) expect(await isPendingAfter(answer, 200)).toBe(true)
     await shared.resume()
     await Promise.all(answers)
     await client.end()
@@ -137,7 +135,7 @@ describe('a private PostgreSQL server of one test', () => {
     const log = await server.log()
     for (const words of ['received fast shutdown', 'received immediate shutdown', 'was interrupted; last known up'])
       expect(log).toContain(words)
-  }, 60_000)
+  })
 
   it('asks for a password', async () => {
     const server = await start({ password: "a 'secret'" })
@@ -188,10 +186,6 @@ describe('a private PostgreSQL server of one test', () => {
     expect(all.length).toBeGreaterThan(2)
     child.kill('SIGKILL')
     // The container reaper waits ten seconds before it removes a container.
-    await eventually(
-      async () => (await areGone(all)) && !existsSync(String(folder)),
-      'server and folder are gone',
-      30_000,
-    )
-  }, 60_000)
+    await eventually(async () => (await areGone(all)) && !existsSync(String(folder)), 'server and folder are gone')
+  })
 })

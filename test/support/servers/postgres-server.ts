@@ -7,11 +7,10 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
 import { Client, type ClientConfig } from 'pg'
-import { within } from '../event.ts'
-import { pollFor } from '../poll.ts'
+import { eventually, retryUntil, within } from '../event.ts'
 import { StartupError } from '../startup-error.ts'
+import { RECOVERY_MS } from '../wait.ts'
 import { launchInContainer } from './container.ts'
 import { freePort } from './free-port.ts'
 import {
@@ -55,10 +54,7 @@ export interface PostgresAddress {
 export type Shutdown = 'fast' | 'immediate'
 
 const SIGNALS = { fast: 'SIGINT', immediate: 'SIGQUIT' } as const
-const START_MS = 60_000
-const STOP_MS = 60_000
 const QUERY_MS = 10_000
-const LOOK_AGAIN_MS = 10
 const PORT_TRIES = 5
 
 /** These settings keep everything inside the folder: no Unix socket and no named shared memory. */
@@ -222,7 +218,9 @@ export class PostgresServer {
   async shutDown(how: Shutdown = 'fast'): Promise<void> {
     await this.resume()
     await this.#process?.signal(SIGNALS[how])
-    await within(this.#process?.exited ?? Promise.resolve(), `the end of PostgreSQL on port ${this.port}`, STOP_MS)
+    await within(this.#process?.exited ?? Promise.resolve(), `the end of PostgreSQL on port ${this.port}`, {
+      idleMs: RECOVERY_MS,
+    })
   }
 
   /** Stops the server if it is running, and starts it on the same port and files. */
@@ -257,12 +255,9 @@ export class PostgresServer {
       account,
     })
     this.#process = launched
-    const until = performance.now() + START_MS
-    while (!(await this.#answers())) {
-      if (launched.hasExited) throw new Error(`postgres ended:\n${await this.log()}`)
-      if (performance.now() > until) throw new Error(`postgres on port ${this.port} is silent:\n${await this.log()}`)
-      await setTimeout(LOOK_AGAIN_MS)
-    }
+    const hasStarted = async () => (await this.#answers()) || launched.hasExited
+    const options = { progress: () => this.log(), idleMs: RECOVERY_MS }
+    await eventually(hasStarted, `a reply of postgres on port ${this.port}`, options)
     // The reply may have come from another server that took the port.
     if (launched.hasExited) throw new Error(`postgres ended:\n${await this.log()}`)
   }
@@ -283,13 +278,13 @@ export class PostgresServer {
     await this.query(`ALTER ROLE ${SUPERUSER} PASSWORD '${password.replaceAll("'", "''")}'`)
     await admit(this.#files, 'scram-sha-256')
     await this.query('SELECT pg_reload_conf()')
-    await pollFor('the question for the password', async () => {
+    await retryUntil(async () => {
       const isRefused = await this.query('SELECT 1').then(
         () => false,
         () => true,
       )
       return isRefused || undefined
-    })
+    }, 'the question for the password')
     this.#isPasswordAsked = true
   }
 }

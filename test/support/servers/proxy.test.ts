@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { eventually, rejection, within } from '../event.ts'
+import { eventually, isPendingAfter, within } from '../event.ts'
 import { FaultProxy } from './proxy.ts'
 import { RedisServer } from './redis-server.ts'
 
@@ -52,8 +52,7 @@ function ask(socket: Socket, command: string): Promise<string> {
   return answer
 }
 
-const isSilent = async (answer: Promise<string>): Promise<boolean> =>
-  (await rejection(within(answer, 'an answer', 100))).message.startsWith('an answer: not within')
+const isSilent = (answer: Promise<string>): Promise<boolean> => isPendingAfter(answer, 100)
 
 const count = (): Promise<unknown> => server.command('GET', 'n')
 
@@ -64,7 +63,7 @@ describe('the fault proxy', () => {
     expect(proxy.counters).toMatchObject({ accepted: 1, refused: 0, requests: 2, replies: 2 })
     expect(proxy.connections).toBe(1)
     socket.end()
-    await eventually(() => proxy.connections === 0, 'the connection is closed on both sides')
+    await eventually((see) => see(proxy.connections) === 0, 'the connection is closed on both sides')
   })
 
   it('blackhole: the connection stays open and mute, a later one works', async () => {
@@ -87,7 +86,7 @@ describe('the fault proxy', () => {
     expect(clients.match(/cmd=ping/g)).toHaveLength(1)
     expect(proxy.connections).toBe(1)
     proxy.set('pass')
-    await eventually(() => proxy.connections === 0, 'both sides are closed')
+    await eventually((see) => see(proxy.connections) === 0, 'both sides are closed')
   })
 
   it('stall: delivers the data late', async () => {
@@ -165,7 +164,7 @@ describe('the fault proxy', () => {
       await new Promise(setImmediate)
     }
     const expected = Array.from({ length: 20 }, (_, n) => `:${n + 1}\r\n`).join('')
-    await eventually(() => said.length >= expected.length, 'all answers')
+    await eventually((see) => see(said.length) >= expected.length, 'all answers')
     expect(said).toBe(expected)
     expect(performance.now() - start).toBeGreaterThanOrEqual(39)
   })
@@ -180,7 +179,7 @@ describe('the fault proxy', () => {
       return proxy.counters.refused > 0 && answer
     }, 'a refused connection')
     expect(answerWhileDown).toBe('ECONNRESET')
-    await eventually(async () => (await ask(dial(), 'PING')) === '+PONG\r\n', 'it is up again')
+    await eventually(async (see) => see(await ask(dial(), 'PING')) === '+PONG\r\n', 'it is up again')
   })
 
   it('reset: closes every open connection', async () => {
@@ -188,6 +187,6 @@ describe('the fault proxy', () => {
     const ended = next(socket)
     proxy.reset()
     expect(await ended).toBe('ECONNRESET')
-    await eventually(() => proxy.connections === 0, 'no connection is left')
+    await eventually((see) => see(proxy.connections) === 0, 'no connection is left')
   })
 })

@@ -53,7 +53,7 @@ describe('a private Cluster', () => {
     await cluster.inOrder()
     expect(await cluster.masterOf(SLOT)).toBe(promoted)
     expect(((await killed.command('ROLE')) as unknown[])[0]).toBe('slave')
-  }, 60_000)
+  })
 
   // This test must be last. After the clock goes back, nodes do not detect failures until it catches up.
   it('stays healthy when the clock of all nodes moves', async () => {

@@ -4,7 +4,7 @@
  */
 
 import keySlot from 'cluster-key-slot'
-import { pollFor } from '../poll.ts'
+import { retryUntil } from '../event.ts'
 import { StartupError } from '../startup-error.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 import { service } from './services.ts'
@@ -78,11 +78,11 @@ export class RedisCluster {
 
   /** The node that serves a slot, according to the running nodes. */
   async masterOf(slot: number): Promise<RedisServer> {
-    return pollFor(`a master of slot ${slot}`, async () => {
+    return retryUntil(async () => {
       const ranges = (await this.#anyone().command('CLUSTER', 'SLOTS')) as readonly [number, number, [string, number]][]
       const range = ranges.find(([first, last]) => first <= slot && slot <= last)
       return range === undefined ? undefined : this.nodes.find(({ port }) => port === range[2][1])
-    })
+    }, `a master of slot ${slot}`)
   }
 
   /** Kills the master of a slot; resolves when another serves it. */
@@ -94,17 +94,17 @@ export class RedisCluster {
 
   /** Resolves with the replica that has taken over the slot of a killed primary. */
   async untilReplaced(killed: RedisServer, slot: number): Promise<RedisServer> {
-    const promoted = await pollFor(`another master of slot ${slot}`, async () => {
+    const promoted = await retryUntil(async () => {
       const found = await this.masterOf(slot)
       return found === killed ? undefined : found
-    })
+    }, `another master of slot ${slot}`)
     await this.inOrder()
     return promoted
   }
 
   /** Resolves when all running nodes see every slot served and agree on the owners. */
   async inOrder(): Promise<void> {
-    await pollFor('the cluster in order', async () => {
+    await retryUntil(async () => {
       const running = this.nodes.filter(({ pid }) => pid !== null)
       const views = await Promise.all(
         running.map(async (node) => {
@@ -113,8 +113,8 @@ export class RedisCluster {
           return isGood ? ownersSeenBy(String(await node.command('CLUSTER', 'NODES'))) : null
         }),
       )
-      return views.every((view) => view !== null && view === views[0]) ? true : undefined
-    })
+      return views.every((view) => view !== null && view === views[0])
+    }, 'the cluster in order')
   }
 
   /** Begins to move a slot to another master; until it is finished, keys of it are on both. */
@@ -166,11 +166,11 @@ export class RedisCluster {
       all.slice(masters).map(({ server }, n) => {
         const master = all[n % masters]
         if (master === undefined) throw new Error('a replica without a master')
-        return pollFor('a replica knows its master', async () => {
+        return retryUntil(async () => {
           const known = String(await server.command('CLUSTER', 'NODES'))
           if (!known.includes(master.id)) return undefined
           return server.command('CLUSTER', 'REPLICATE', master.id)
-        })
+        }, 'a replica knows its master')
       }),
     )
     await Promise.all(all.slice(masters).map(({ server }) => this.#follows(server)))
@@ -179,10 +179,10 @@ export class RedisCluster {
 
   /** A replica can only be elected after it has synced. */
   #follows(replica: RedisServer): Promise<true> {
-    return pollFor('a replica has its data', async () => {
+    return retryUntil(async () => {
       const [role, , , state] = (await replica.command('ROLE')) as readonly unknown[]
       return role === 'slave' && state === 'connected' ? true : undefined
-    })
+    }, 'a replica has its data')
   }
 
   #anyone(): RedisServer {

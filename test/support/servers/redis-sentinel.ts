@@ -3,7 +3,7 @@
  * find the new one. The old master returns as a replica, or still acts as master for a while.
  */
 
-import { pollFor } from '../poll.ts'
+import { retryUntil } from '../event.ts'
 import { StartupError } from '../startup-error.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 import { service } from './services.ts'
@@ -77,7 +77,7 @@ export class RedisSentinels {
 
   /** The master according to a majority of the running Sentinels. */
   async master(): Promise<RedisServer> {
-    return pollFor('Sentinels agree on a master', async () => {
+    return retryUntil(async () => {
       const running = this.sentinels.filter(({ pid }) => pid !== null)
       const ports = await Promise.all(
         running.map(async (sentinel) => {
@@ -86,7 +86,7 @@ export class RedisSentinels {
         }),
       )
       return this.servers.find(({ port }) => ports.filter((each) => each === port).length * 2 > this.sentinels.length)
-    })
+    }, 'Sentinels agree on a master')
   }
 
   /**
@@ -98,27 +98,27 @@ export class RedisSentinels {
     if (how === 'kill') await old.kill()
     else if (how === 'pause') await old.pause()
     else await this.sentinels[0]?.command('SENTINEL', 'FAILOVER', NAME)
-    const promoted = await pollFor('another master', async () => {
+    const promoted = await retryUntil(async () => {
       const found = await this.master()
       if (found === old) return undefined
       const [role] = (await found.command('ROLE')) as readonly unknown[]
       return role === 'master' ? found : undefined
-    })
+    }, 'another master')
     return { old, promoted }
   }
 
   /** Resolves when a server follows the master and has its data. */
   async follows(replica: RedisServer): Promise<void> {
-    await pollFor('a replica has its data', async () => {
+    await retryUntil(async () => {
       const master = await this.master()
       const [role, , port, state] = (await replica.command('ROLE')) as readonly unknown[]
       return role === 'slave' && port === master.port && state === 'connected' ? true : undefined
-    })
+    }, 'a replica has its data')
   }
 
   async #ready(): Promise<void> {
     for (const replica of this.servers.slice(1)) await this.follows(replica)
-    await pollFor('Sentinels know each other', async () => {
+    await retryUntil(async () => {
       const states = await Promise.all(
         this.sentinels.map((each) => each.command('SENTINEL', 'MASTER', NAME) as Promise<string[]>),
       )
@@ -128,7 +128,7 @@ export class RedisSentinels {
           field(state, 'num-slaves') === String(this.servers.length - 1),
       )
       return isReady ? true : undefined
-    })
+    }, 'Sentinels know each other')
   }
 }
 

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { afterEach, describe, expect, it } from 'vitest'
-import { eventually, rejection, within } from '../event.ts'
+import { eventually, isPendingAfter, rejection } from '../event.ts'
 import { RedisServer, type RedisServerOptions } from './redis-server.ts'
 
 const servers: RedisServer[] = []
@@ -70,7 +70,7 @@ describe('a private redis-server', () => {
     const server = await start()
     await server.pause()
     const answer = server.command('PING')
-    expect((await rejection(within(answer, 'an answer', 200))).message).toMatch(/^an answer: not within/)
+    expect(await isPendingAfter(answer, 200)).toBe(true)
     await server.resume()
     expect(await answer).toBe('PONG')
   })
@@ -95,7 +95,7 @@ describe('a private redis-server', () => {
     const master = await start()
     const replica = await start({ replicaOf: master })
     await master.command('SET', 'k', 'v')
-    await eventually(async () => (await replica.command('GET', 'k')) === 'v', 'the write is at the replica')
+    await eventually(async (see) => see(await replica.command('GET', 'k')) === 'v', 'the write is at the replica')
     expect((await rejection(replica.command('SET', 'k', 'w'))).message).toMatch(/^READONLY/)
   })
 
@@ -119,6 +119,6 @@ describe('a private redis-server', () => {
     expect(runs(Number(pid))).toBe(true)
     child.kill('SIGKILL')
     // The container reaper waits ten seconds before it removes a container.
-    await eventually(() => !runs(Number(pid)) && !existsSync(String(folder)), 'server and folder are gone', 30_000)
-  }, 60_000)
+    await eventually(() => !runs(Number(pid)) && !existsSync(String(folder)), 'server and folder are gone')
+  })
 })

@@ -5,10 +5,10 @@
 
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setTimeout } from 'node:timers/promises'
 import { Redis } from 'ioredis'
-import { within } from '../event.ts'
+import { eventually, within } from '../event.ts'
 import { StartupError } from '../startup-error.ts'
+import { RECOVERY_MS } from '../wait.ts'
 import { launchInContainer } from './container.ts'
 import { freePort } from './free-port.ts'
 import { launchLocally, ServerFolder, type ServerProcess } from './server-process.ts'
@@ -39,10 +39,7 @@ export interface RedisServerOptions {
 export type RedisArgument = string | number | Buffer
 
 /** Loading the append-only file is slow after an hour of writes on a busy machine. */
-const START_MS = 60_000
-const STOP_MS = 60_000
 const COMMAND_MS = 5000
-const LOOK_AGAIN_MS = 10
 const PORT_TRIES = 5
 
 export class RedisServer {
@@ -137,7 +134,9 @@ export class RedisServer {
   async restart(): Promise<void> {
     await this.resume()
     await this.#process?.signal('SIGTERM')
-    await within(this.#process?.exited ?? Promise.resolve(), `the end of redis-server on port ${this.port}`, STOP_MS)
+    await within(this.#process?.exited ?? Promise.resolve(), `the end of redis-server on port ${this.port}`, {
+      idleMs: RECOVERY_MS,
+    })
     await this.#launch()
   }
 
@@ -162,13 +161,9 @@ export class RedisServer {
       env,
     })
     this.#process = launched
-    const until = performance.now() + START_MS
-    while (!(await this.#answers())) {
-      if (launched.hasExited) throw new Error(`redis-server ended:\n${await this.log()}`)
-      if (performance.now() > until)
-        throw new Error(`redis-server on port ${this.port} is silent:\n${await this.log()}`)
-      await setTimeout(LOOK_AGAIN_MS)
-    }
+    const hasStarted = async () => (await this.#answers()) || launched.hasExited
+    const options = { progress: () => this.log(), idleMs: RECOVERY_MS }
+    await eventually(hasStarted, `a reply of redis-server on port ${this.port}`, options)
     // The reply may have come from another server that took the port.
     if (launched.hasExited) throw new Error(`redis-server ended:\n${await this.log()}`)
   }

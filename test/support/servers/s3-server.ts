@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CreateBucketCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3'
 import { CLEANUP, clientOptions, serverCommand } from '../../../scripts/seaweedfs.mjs'
-import { pollFor } from '../poll.ts'
+import { retryUntil } from '../event.ts'
 import { StartupError } from '../startup-error.ts'
 import { freePort } from './free-port.ts'
 import { launchLocally, ServerFolder } from './server-process.ts'
@@ -22,11 +22,14 @@ export async function startS3(attemptsLeft = 3): Promise<S3Server> {
   const logPath = join(folder.path, 'log')
   const server = await launchLocally({ program, args, folder, logPath, env: {} })
   const admin = new S3Client({ ...clientOptions(port, 'admin'), maxAttempts: 1 })
-  await pollFor('the bucket', async () => server.hasExited || admin.send(new CreateBucketCommand({ Bucket: BUCKET })))
+  await retryUntil(
+    async () => server.hasExited || admin.send(new CreateBucketCommand({ Bucket: BUCKET })),
+    'the bucket',
+  )
   const probe = { Bucket: BUCKET, Key: 'ready', Body: 'ready' }
   // A new server accepts one write, and then blocks writes until it is about 15 seconds old.
   for (const write of ['the first write', 'the second write'])
-    await pollFor(write, async () => server.hasExited || admin.send(new PutObjectCommand(probe)))
+    await retryUntil(async () => server.hasExited || admin.send(new PutObjectCommand(probe)), write)
   admin.destroy()
   if (!server.hasExited) return { port, stop: () => folder.remove() }
   const log = readFileSync(logPath, 'utf8')
