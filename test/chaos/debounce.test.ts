@@ -15,7 +15,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { RECOVERY_MS } from '../support/wait.ts'
+import { UNDER_FAULTS } from '../support/wait.ts'
 import { Member } from './crew.ts'
 import { checkLedger } from './ledgers/debounce-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -77,7 +77,7 @@ async function play(hf: Holdfast, ledger: string, start: (role: object) => Child
     }
     let isDone = false
     const producing = Promise.all(
-      producers.map((child) => child.line('done', { progress: () => statSync(ledger).size, idleMs: RECOVERY_MS })),
+      producers.map((child) => child.line('done', { ...UNDER_FAULTS, progress: () => statSync(ledger).size })),
     ).finally(() => {
       isDone = true
     })

@@ -14,7 +14,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { RECOVERY_MS } from '../support/wait.ts'
+import { UNDER_FAULTS } from '../support/wait.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
 import { type Plan, planFamilies, planLate, QUEUES } from './graph-plan.ts'
 import { everyJob, nextNumber, readLedger } from './ledgers/ledger.ts'
@@ -112,7 +112,7 @@ async function play(hf: Holdfast, { chaosStore, crew, folder }: Scene): Promise<
   producers.begin()
   const { kills, freezes } = await trouble(crew, { random, leaseMs: LEASE_MS, least: FAULTS, everyMs })
   for (const { child } of producers.members)
-    await child.line('done', { progress: async () => (await hf.stats()).total, idleMs: RECOVERY_MS })
+    await child.line('done', { ...UNDER_FAULTS, progress: async () => (await hf.stats()).total })
   const jobs = await settled(hf, place.ledger)
   const counts = Object.entries((await hf.stats()).counts).flatMap(([state, count]) =>
     count > 0 ? [`${count} ${state}`] : [],

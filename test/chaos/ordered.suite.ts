@@ -16,7 +16,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { RECOVERY_MS } from '../support/wait.ts'
+import { UNDER_FAULTS } from '../support/wait.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -102,14 +102,8 @@ async function play(
     ...{ random: new SeededRandom(seed), leaseMs: LEASE_MS, least: FAULTS, everyMs: IS_LONG ? 1_000 : 400 },
   })
   for (const { child } of crew.slice(4))
-    await child.line('done', { progress: async () => (await hf.stats()).total, idleMs: RECOVERY_MS })
-  for (let completed = 0; completed < JOBS; ) {
-    completed = await retryUntil(async () => {
-      const { counts } = await hf.stats()
-      if (counts.completed > completed) return counts.completed
-      throw new Error(JSON.stringify(counts))
-    }, 'more jobs have ended')
-  }
+    await child.line('done', { ...UNDER_FAULTS, progress: async () => (await hf.stats()).total })
+  await retryUntil(async (see) => see((await hf.stats()).counts.completed) >= JOBS, 'all jobs complete', UNDER_FAULTS)
   const text = readFileSync(place.ledger, 'utf8')
   const ledger = parseLedger(text)
   console.log(`${kills} kills, ${freezes} freezes, ${duplicatesOf(ledger)} repeated runs`)

@@ -12,10 +12,12 @@ import { Child } from '../support/child.ts'
 import { launchChromium } from '../support/chromium.ts'
 import { serve } from '../support/dashboard.ts'
 import { retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { createShop } from '../support/shop.mjs'
 import { silent } from '../support/silent.ts'
+import { UNDER_FAULTS } from '../support/wait.ts'
 import { CHAOS_STORES, clusterStore } from './stores.ts'
 
 const ORDERS = process.env.HOLDFAST_CHAOS_FULL === '1' ? 200 : 80
@@ -53,11 +55,13 @@ async function drill(makeStore: typeof memory, recover: Recover): Promise<void> 
   const work = async (isDown: boolean, completed: number): Promise<void> => {
     await runUntilKilled({ isDown })
     const worker = await hf.worker(shop(isDown).worker)
-    await retryUntil(async () => {
-      const { counts } = await hf.stats('default')
-      expect(counts).toMatchObject({ dlq: 2 * ORDERS, completed, queued: 0, running: 0, scheduled: 0 })
-      return true
-    }, 'the jobs finish')
+    await expectEventually(async () => (await hf.stats('default')).counts, UNDER_FAULTS).toMatchObject({
+      dlq: 2 * ORDERS,
+      completed,
+      queued: 0,
+      running: 0,
+      scheduled: 0,
+    })
     await worker.stop()
   }
 

@@ -16,6 +16,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { UNDER_FAULTS } from '../support/wait.ts'
 import { Member, trouble } from './crew.ts'
 import { StepLedger } from './ledgers/step-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -78,12 +79,7 @@ async function play(hf: Holdfast, crew: readonly Member[]): Promise<readonly str
     trouble(crew, { random, leaseMs: LEASE_MS, least: 2, everyMs, isEnough }),
   ])
   console.log(`${kills} kills, ${freezes} freezes`)
-  for (let done = 0; done < JOBS; )
-    done = await retryUntil(async () => {
-      const { counts } = await hf.stats()
-      if (counts.completed === done) throw new Error(JSON.stringify(counts))
-      return counts.completed
-    }, 'more jobs have completed')
+  await retryUntil(async (see) => see((await hf.stats()).counts.completed) >= JOBS, 'all jobs complete', UNDER_FAULTS)
   return ids
 }
 

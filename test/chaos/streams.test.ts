@@ -10,10 +10,10 @@ import { connect, type Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
-import { retryUntil } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { RECOVERY_MS } from '../support/wait.ts'
+import { UNDER_FAULTS } from '../support/wait.ts'
 import { Member, type Place, trouble } from './crew.ts'
 import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -101,16 +101,9 @@ async function play(
     // In a long run, the faults continue until all events are published.
     isEnough: async () => !IS_LONG || (await published(hf)) >= EVENTS,
   })
-  for (const { child } of crew.slice(4))
-    await child.line('done', { progress: () => published(hf), idleMs: RECOVERY_MS })
-  for (let lag = Number.POSITIVE_INFINITY; lag > 0; ) {
-    lag = await retryUntil(async () => {
-      const groups = await stream.groups()
-      const left = groups.reduce((sum, group) => sum + group.lag, 0)
-      if (groups.length === Object.keys(GROUPS).length && left < lag) return left
-      throw new Error(JSON.stringify(groups))
-    }, 'more events are acknowledged')
-  }
+  for (const { child } of crew.slice(4)) await child.line('done', { ...UNDER_FAULTS, progress: () => published(hf) })
+  const lags = async () => (await stream.groups()).map(({ lag }) => lag)
+  await expectEventually(lags, UNDER_FAULTS).toEqual(Object.keys(GROUPS).map(() => 0))
   const survivors = new Set(crew.map(({ child }) => child.pid))
   const log = await readLog(stream, PARTITIONS)
   const about = { log, groups: Object.keys(GROUPS), survivors, customers: CUSTOMERS }

@@ -14,6 +14,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { type See, UNDER_FAULTS } from '../support/wait.ts'
 import { checkLedger } from './ledgers/sub-job-ledger.ts'
 import { CHAOS_STORES, clusterStore } from './stores.ts'
 
@@ -118,12 +119,9 @@ function planKill(generation: number, random: SeededRandom): KillPlan {
 
 /** Fails if the job counts stop changing, which is how a caller that is never resumed shows. */
 async function untilCompleted(hf: Holdfast, { signal }: AbortController): Promise<void> {
-  for (let previous = '', isDone = false; !isDone && !signal.aborted; )
-    await retryUntil(async () => {
-      const { counts, total } = await hf.stats()
-      if (JSON.stringify(counts) === previous) throw new Error(previous)
-      previous = JSON.stringify(counts)
-      isDone = counts.completed === total
-      return true
-    }, 'a change in the job counts')
+  const isDone = async (see: See) => {
+    const { counts, total } = await hf.stats()
+    return see(counts).completed === total
+  }
+  await retryUntil((see) => signal.aborted || isDone(see), 'all jobs complete', UNDER_FAULTS)
 }

@@ -40,9 +40,9 @@ function open(path: string): Database.Database {
 }
 
 const allDone = (hf: Holdfast): Promise<true> =>
-  retryUntil(async () => {
+  retryUntil(async (see) => {
     const { counts, total } = await hf.stats()
-    return counts.completed === total && total > 0 ? true : undefined
+    return see(counts.completed) === total && total > 0
   }, 'all jobs are done')
 
 // Guarantees: S3.

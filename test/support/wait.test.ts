@@ -53,6 +53,11 @@ describe('a wait', () => {
     expect([String(outcome), atMs]).toEqual([expect.stringContaining('a livelock: still changing'), TOTAL_MS])
   })
 
+  test('has no total limit if it is unbounded', async () => {
+    const wait = waits.eventually((see) => see(countEvery(10_000)) === 30, 'a long run', { isUnbounded: true })
+    expect(await outcomeOf(wait)).toEqual({ outcome: true, atMs: 300_000 })
+  })
+
   test('fails if its check never returns', async () => {
     const wait = waits.eventually(() => never, 'a reply')
     expect(await outcomeOf(wait)).toEqual(failure('a reply: no progress for 20000 ms', IDLE_MS))

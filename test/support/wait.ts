@@ -10,6 +10,8 @@ export const IDLE_MS = 20_000
 export const RECOVERY_MS = 40_000
 /** Ends a livelock that keeps producing new values. It is below the test timeout, which would not name the wait. */
 export const TOTAL_MS = 240_000
+/** The options of a wait for a chaos workload, which stands still during a fault and can be configured to be large. */
+export const UNDER_FAULTS = { idleMs: RECOVERY_MS, isUnbounded: true }
 /** Time is counted in ticks, so a stall of the test process counts as one tick at most. */
 const TICK_MS = 1_000
 
@@ -25,6 +27,8 @@ export interface WaitOptions {
   readonly progress?: () => unknown
   /** Replaces the idle period. Set it only for work that cannot show progress, and say why. */
   readonly idleMs?: number
+  /** Lifts the limit on the total time, for a workload of configurable size. Its test has its own timeout. */
+  readonly isUnbounded?: boolean
 }
 
 /** Records a value as the state of the wait, and returns it. */
@@ -59,7 +63,7 @@ class Observations {
 
 export function waitsOn(clock: WaitClock) {
   async function watch<T>(work: PromiseLike<T>, what: string, options: WaitOptions, values: Observations): Promise<T> {
-    const { progress, idleMs = IDLE_MS } = typeof options === 'number' ? { idleMs: options } : options
+    const { progress, idleMs = IDLE_MS, isUnbounded } = typeof options === 'number' ? { idleMs: options } : options
     const samples = new Observations()
     const sample = async (): Promise<unknown> => samples.see(await progress?.())
     let timer: unknown
@@ -71,7 +75,7 @@ export function waitsOn(clock: WaitClock) {
         if (values.changes + samples.changes > changes) progressAtMs = totalMs
         changes = values.changes + samples.changes
         if (totalMs - progressAtMs >= idleMs) resolve(`no progress for ${idleMs} ms`)
-        else if (totalMs >= TOTAL_MS) resolve(`still changing after ${TOTAL_MS} ms`)
+        else if (totalMs >= TOTAL_MS && !isUnbounded) resolve(`still changing after ${TOTAL_MS} ms`)
         else {
           if (progress !== undefined) sample().catch(samples.see)
           timer = clock.set(tick, tickMs)

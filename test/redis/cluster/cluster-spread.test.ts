@@ -75,9 +75,9 @@ it('runs all operations on five queues without a CROSSSLOT error', async () => {
   await hf.retryNow(later.id)
   await hf.maintain()
   expect((await hf.health()).store.details).toMatchObject({ cluster: true })
-  await retryUntil(async () => {
+  await retryUntil(async (see) => {
     const { counts } = await hf.stats()
-    return counts.completed === 101 && counts.dlq === 5 ? true : undefined
+    return see(counts).completed === 101 && counts.dlq === 5
   }, 'all have ended')
   for (const { id } of failing) await hf.replay(id)
   await retryUntil(async (see) => see((await hf.stats()).counts.dlq) === 10, 'replays have ended')
