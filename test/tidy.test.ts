@@ -246,6 +246,26 @@ describe('conventions', () => {
     expect(tests.filter((file) => /\bretry: (\d|\{ count)/.test(read(file)))).toEqual([])
   })
 
+  test('tests wait with the shared helpers, and have no deadline loops of their own', () => {
+    const ownWait = [
+      /\bexpect\s*\.poll\b|\bvi\.wait(Until|For)\b/,
+      /\b(while|for|if) \(.*\b(Date|performance)\.now\(\)( - \w+)? [<>].*/,
+      /\bsetTimeout\(\s*(\(\) =>\s*)?reject\b/,
+    ]
+    // These loops inject faults or block the event loop for a set time. They wait for nothing.
+    const timedLoops = /^test\/(chaos\/(outage\.suite|schedules\.test|soak\.test)|redis\/faults\/faults\.test)\.ts$/
+    const pending = /^test\/(released\/|chaos\/writes-refused)/
+    const wrong = tests.flatMap((file) => {
+      if (pending.test(file)) return []
+      const code = codeLines(file).join('\n')
+      const found = ownWait.flatMap((pattern) => code.match(new RegExp(pattern, 'g')) ?? [])
+      return found
+        .filter((text) => !(timedLoops.test(file) && /^(while|for)/.test(text)))
+        .map((text) => `${file}: ${text}`)
+    })
+    expect(wrong).toEqual([])
+  })
+
   test('tests take their randomness from the committed seeds', () => {
     const unseeded = /from 'fast-check'|\bMath\.random\b|\brandomInt\b/
     expect(tests.filter((file) => file !== 'test/tidy.test.ts' && unseeded.test(read(file)))).toEqual([

@@ -10,6 +10,7 @@ import { connect } from '#dist/src/index.js'
 import { seed as firstSeed, seeds } from '../support/seeds.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { type Application, applications, loadFeatures } from './application.ts'
 import { realEnvironment } from './environment.ts'
 import { groupBy, logger, Run } from './run.ts'
@@ -20,7 +21,7 @@ const range = seeds(DEFAULT_COUNT)
 const count = range.length
 const featureNames = process.env.HOLDFAST_APP_FEATURES?.split(',')
 const arbitrary = applications(await loadFeatures(featureNames))
-const timeout = 300_000 + count * 500
+const timeout = TEST_TIMEOUT_MS + count * 500
 /** A run against a planted bug only has to fail, so it stops at the first broken rule and shrinks nothing. */
 const stopsAtFirstFailure = process.env.HOLDFAST_DIST !== undefined
 

@@ -15,7 +15,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { UNDER_FAULTS } from '../support/wait.ts'
+import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../support/wait.ts'
 import { Member } from './crew.ts'
 import { checkLedger } from './ledgers/debounce-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -23,7 +23,7 @@ import { CHAOS_STORES } from './stores.ts'
 const { enqueues, keys, callers, timeoutMs } =
   process.env.HOLDFAST_CHAOS_FULL === '1'
     ? { enqueues: 100_000, keys: 500, callers: 25, timeoutMs: 900_000 }
-    : { enqueues: 1_000, keys: 25, callers: 5, timeoutMs: 90_000 }
+    : { enqueues: 1_000, keys: 25, callers: 5, timeoutMs: TEST_TIMEOUT_MS }
 const NAMESPACE = 'debounce'
 const PRODUCERS = ['p1', 'p2', 'p3', 'p4']
 const WORKER = { lease: 1_000, reap: 200, poll: 100, concurrency: 16 }

@@ -14,6 +14,7 @@ import { Child } from '../support/child.ts'
 import { gate, retryUntil, within } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { CHAOS_STORES, clusterStore, type InspectedStore } from './stores.ts'
 
 // Guarantees: Y1, Y4, Y5.
@@ -21,7 +22,7 @@ import { CHAOS_STORES, clusterStore, type InspectedStore } from './stores.ts'
 const IS_FULL = process.env.HOLDFAST_CHAOS_FULL === '1'
 const { accounts, messages, batchSize, acksPerKill, restarts, timeoutMs } = IS_FULL
   ? { accounts: 1_000, messages: 100_000, batchSize: 500, acksPerKill: 6_000, restarts: 4, timeoutMs: 1_800_000 }
-  : { accounts: 20, messages: 240, batchSize: 30, acksPerKill: 110, restarts: 1, timeoutMs: 180_000 }
+  : { accounts: 20, messages: 240, batchSize: 30, acksPerKill: 110, restarts: 1, timeoutMs: TEST_TIMEOUT_MS }
 const NAMESPACE = 'bank'
 const PROCESSES = 2
 /** The small run saves the CPU time of starting a lease thread in every process. */

@@ -8,6 +8,7 @@ import { setTimeout } from 'node:timers/promises'
 import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { expect, it } from 'vitest'
 import { retryUntil } from '../support/event.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { CHAOS_STORES } from './stores.ts'
 
 const ROUNDS = 20
@@ -58,5 +59,5 @@ for (const [store, make] of Object.entries(CHAOS_STORES))
       const chaosStore = await make()
       await play(chaosStore.url).finally(() => chaosStore.stop())
     },
-    120_000 + AWAY_MS,
+    TEST_TIMEOUT_MS + AWAY_MS,
   )

@@ -14,7 +14,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { UNDER_FAULTS } from '../support/wait.ts'
+import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../support/wait.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
 import { type Plan, planFamilies, planLate, QUEUES } from './graph-plan.ts'
 import { everyJob, nextNumber, readLedger } from './ledgers/ledger.ts'
@@ -52,7 +52,7 @@ it.each(Object.entries(CHAOS_STORES))(
       await folder.remove()
     }
   },
-  180_000 + 60 * JOBS,
+  TEST_TIMEOUT_MS + 60 * JOBS,
 )
 
 interface Scene {
@@ -126,9 +126,7 @@ async function play(hf: Holdfast, { chaosStore, crew, folder }: Scene): Promise<
   expect(new Set(jobs.map(({ state }) => state))).toEqual(new Set(['completed', 'dlq', 'cancelled', 'waiting']))
 }
 
-/**
- * Returns all jobs once each is in its expected state. Rejects if there is no progress within the `pollFor` timeout.
- */
+/** Returns all jobs once each is in its expected state. Each step towards that state starts a new wait. */
 async function settled(hf: Holdfast, ledger: string): Promise<readonly JobRecord[]> {
   let [unfinished, left] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]
   for (;;) {

@@ -16,7 +16,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { UNDER_FAULTS } from '../support/wait.ts'
+import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../support/wait.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { disorders, duplicatesOf, everyJob, nextNumber, parseLedger, readLedger, violations } from './ledgers/ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -43,7 +43,7 @@ const RELEASE = process.env.HOLDFAST_CHAOS_RELEASE
 
 export function orderedSuite(store: string, make: () => Promise<ChaosStore>): void {
   const title = `${store}: ${JOBS} jobs of a topic run in order under SIGKILL and SIGSTOP past the lease`
-  it(title, () => staged(make), 180_000 + 30 * JOBS)
+  it(title, () => staged(make), TEST_TIMEOUT_MS + 30 * JOBS)
 }
 
 async function staged(make: () => Promise<ChaosStore>): Promise<void> {

@@ -14,6 +14,7 @@ import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { type Member, producer, workerMember } from './crew.ts'
 import type { Outage } from './faults.ts'
 import { duplicatesOf, LedgerTail, readLedger, violations } from './ledgers/ledger.ts'
@@ -67,7 +68,11 @@ export function outageSuite({ ground: make }: Outages): void {
     await folder?.remove()
   })
 
-  it('workers resume claiming after each outage, and no job is lost or starts early', play, SECONDS * 1_000 + 300_000)
+  it(
+    'workers resume claiming after each outage, and no job is lost or starts early',
+    play,
+    SECONDS * 1_000 + TEST_TIMEOUT_MS,
+  )
 }
 
 interface Scene {

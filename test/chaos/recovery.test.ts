@@ -22,7 +22,6 @@ import { CHAOS_STORES, clusterStore } from './stores.ts'
 
 const ORDERS = process.env.HOLDFAST_CHAOS_FULL === '1' ? 200 : 80
 const NAMESPACE = 'recovery'
-const TIMEOUT_MS = 180_000
 const STAGES = ['before', 'outage', 'dead', 'interrupted', 'replaying', 'replayed'] as const
 const EFFECTS: Readonly<Record<string, readonly string[]>> = {
   order: ['charge', 'parcel', 'payment'],
@@ -112,33 +111,27 @@ it.each(Object.entries({ memory, ...CHAOS_STORES, cluster: clusterStore }))(
       await hf.replayMany({ type: 'alerted' }, { afterHook: 'resume' })
       await hf.replayMany({ type: 'refunded' }, { afterHook: 'restart' })
     }),
-  TIMEOUT_MS,
 )
 
-it(
-  'the same recovery works from the dashboard',
-  () =>
-    drill(CHAOS_STORES.sqlite as typeof memory, async (hf, hooked) => {
-      const base = await serve(hf.dashboard())
-      const browser = await launchChromium()
-      onTestFinished(() => browser.close())
-      const page = await browser.newPage()
-      const replay = async (query: string, afterHook?: string): Promise<number> => {
-        await page.goto(`${base}/jobs?state=dlq${query}`)
-        await page.getByRole('button', { name: /^All .*as of/ }).click()
-        await page.getByRole('button', { name: 'Replay…' }).click()
-        const dialog = page.getByRole('dialog')
-        expect(await dialog.getByRole('checkbox', { name: /^Resume/ }).isChecked()).toBe(true)
-        if (afterHook !== undefined)
-          await dialog.getByRole('combobox', { name: /failure hook/ }).selectOption(afterHook)
-        await dialog.getByRole('button', { name: 'Replay' }).click()
-        await page.getByRole('heading', { name: /jobs replayed/ }).waitFor()
-        return Number(await page.locator('.tally dd').nth(2).innerText())
-      }
-      expect(await replay('')).toBe(hooked)
-      expect(await page.getByText('may have undone its work').count()).toBe(10)
-      expect(await replay('&type=alerted', 'resume')).toBe(0)
-      expect(await replay('&type=refunded', 'restart')).toBe(0)
-    }),
-  TIMEOUT_MS,
-)
+it('the same recovery works from the dashboard', () =>
+  drill(CHAOS_STORES.sqlite as typeof memory, async (hf, hooked) => {
+    const base = await serve(hf.dashboard())
+    const browser = await launchChromium()
+    onTestFinished(() => browser.close())
+    const page = await browser.newPage()
+    const replay = async (query: string, afterHook?: string): Promise<number> => {
+      await page.goto(`${base}/jobs?state=dlq${query}`)
+      await page.getByRole('button', { name: /^All .*as of/ }).click()
+      await page.getByRole('button', { name: 'Replay…' }).click()
+      const dialog = page.getByRole('dialog')
+      expect(await dialog.getByRole('checkbox', { name: /^Resume/ }).isChecked()).toBe(true)
+      if (afterHook !== undefined) await dialog.getByRole('combobox', { name: /failure hook/ }).selectOption(afterHook)
+      await dialog.getByRole('button', { name: 'Replay' }).click()
+      await page.getByRole('heading', { name: /jobs replayed/ }).waitFor()
+      return Number(await page.locator('.tally dd').nth(2).innerText())
+    }
+    expect(await replay('')).toBe(hooked)
+    expect(await page.getByText('may have undone its work').count()).toBe(10)
+    expect(await replay('&type=alerted', 'resume')).toBe(0)
+    expect(await replay('&type=refunded', 'restart')).toBe(0)
+  }))

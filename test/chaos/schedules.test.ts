@@ -11,6 +11,7 @@ import { SeededRandom } from '../simulation/random.ts'
 import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { Member } from './crew.ts'
 import { everyJob } from './ledgers/ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -36,7 +37,7 @@ it.each(Object.entries(CHAOS_STORES))(
       await chaosStore.stop()
     }
   },
-  120_000 + 2_000 * SECONDS,
+  TEST_TIMEOUT_MS + 2_000 * SECONDS,
 )
 
 async function play(hf: Holdfast, chaosStore: ChaosStore, crew: readonly Member[]): Promise<void> {

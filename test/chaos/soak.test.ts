@@ -14,7 +14,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { RECOVERY_MS } from '../support/wait.ts'
+import { RECOVERY_MS, TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { type Member, workerMember } from './crew.ts'
 import { readLedger, violations } from './ledgers/ledger.ts'
 import { type SoakStage, STAGES } from './soak-stages.ts'
@@ -170,7 +170,7 @@ describe.concurrent.each(STAGES.filter(({ name }) => ONLY === undefined || ONLY 
           await folder.remove()
         }
       },
-      SECONDS * 1_000 + 180_000,
+      SECONDS * 1_000 + TEST_TIMEOUT_MS,
     )
   },
 )

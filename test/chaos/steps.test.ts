@@ -16,7 +16,7 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { UNDER_FAULTS } from '../support/wait.ts'
+import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../support/wait.ts'
 import { Member, trouble } from './crew.ts'
 import { StepLedger } from './ledgers/step-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -62,7 +62,7 @@ it.each(Object.entries(CHAOS_STORES))(
       await folder.remove()
     }
   },
-  180_000 + 3 * JOB_EVERY_MS * JOBS,
+  TEST_TIMEOUT_MS + 3 * JOB_EVERY_MS * JOBS,
 )
 
 /** Returns the job ids once all jobs have completed. */

@@ -13,7 +13,7 @@ import { Child } from '../support/child.ts'
 import { expectEventually } from '../support/expect-eventually.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { UNDER_FAULTS } from '../support/wait.ts'
+import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../support/wait.ts'
 import { Member, type Place, trouble } from './crew.ts'
 import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -36,7 +36,7 @@ const PRODUCTION = IS_LONG ? { batch: 200, everyMs: 100 } : { batch: 20, everyMs
 
 for (const [store, make] of Object.entries(CHAOS_STORES)) {
   const title = `${store}: ${EVENTS} events reach every group in order under SIGKILL and SIGSTOP past the lease`
-  it(title, () => staged(make), 180_000 + 10 * EVENTS)
+  it(title, () => staged(make), TEST_TIMEOUT_MS + 10 * EVENTS)
 }
 
 async function staged(make: () => Promise<ChaosStore>): Promise<void> {

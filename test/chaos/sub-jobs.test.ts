@@ -14,14 +14,14 @@ import { Child } from '../support/child.ts'
 import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
-import { type See, UNDER_FAULTS } from '../support/wait.ts'
+import { type See, TEST_TIMEOUT_MS, UNDER_FAULTS } from '../support/wait.ts'
 import { checkLedger } from './ledgers/sub-job-ledger.ts'
 import { CHAOS_STORES, clusterStore } from './stores.ts'
 
 const { callers, count, killsPerProcess, timeoutMs } =
   process.env.HOLDFAST_CHAOS_FULL === '1'
     ? { callers: 200, count: 50, killsPerProcess: 20, timeoutMs: 900_000 }
-    : { callers: 9, count: 10, killsPerProcess: 2, timeoutMs: 120_000 }
+    : { callers: 9, count: 10, killsPerProcess: 2, timeoutMs: TEST_TIMEOUT_MS }
 const NAMESPACE = 'subjobs'
 const PROCESSES = 2
 const WORKER = { lease: 1_000, reap: 200, poll: 100, concurrency: 2 }

@@ -13,6 +13,7 @@ import { ask, createFixture, type Fixture, fixtureOn, serve } from '../support/d
 import { eventually } from '../support/event.ts'
 import { failureOf } from '../support/failure-of.ts'
 import * as protocol from '../support/protocol.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 
 let requests = 0
 
@@ -215,5 +216,5 @@ test(
     expect([...new Set(ids.map((each) => replays.get(each)))]).toEqual([1])
     expect(replays.size).toBe(REPLAYS)
   },
-  60_000 + 5 * REPLAYS,
+  TEST_TIMEOUT_MS + 5 * REPLAYS,
 )

@@ -23,10 +23,6 @@ const HOUR = 3_600_000
 const SMALL_HEAP = ['--max-old-space-size=48', '--max-semi-space-size=4']
 const PRINT_MEMORY = ['--expose-gc', '--import', new URL('./print-memory.mjs', import.meta.url).href]
 
-// Some tests start processes that load BullMQ, which takes many seconds on a loaded machine.
-const TIMEOUT_MS = 180_000
-vi.setConfig({ testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS })
-
 let server: RedisServer
 /** Only the full run controls the server's clock. */
 let clock: ServerClock | undefined

@@ -5,8 +5,6 @@ import { Stage } from '../support/stage.ts'
 import type { ExpectedJobs, Load } from './load.ts'
 import { expectJobsToRun } from './restored-jobs.ts'
 
-/** The timeout of a hook or test that starts servers or restores backups. It allows for a very busy machine. */
-export const SLOW_MS = 300_000
 /** Backups follow the tests instead of a timer, so a slow machine does not take more of them. */
 const TESTS_PER_BACKUP = 9
 

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { temporaryFolder } from '../support/cli.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 
 /** The inputs and outputs of this many jobs do not fit in the heap together. */
 const JOBS = Number(process.env.HOLDFAST_LARGE_JOBS ?? 20)
@@ -32,7 +33,7 @@ test.each(['sqlite', 'postgres', 'redis'])(
     const report = await runWithSmallHeap('large-backlog.mjs', await urlOf(store), String(JOBS), 'text')
     expect(report).toMatchObject({ listed: JOBS, whole: JOBS })
   },
-  JOBS * 20_000,
+  TEST_TIMEOUT_MS + JOBS * 20_000,
 )
 
 test('handles or rejects values with many elements, shared references or escapes', async () => {

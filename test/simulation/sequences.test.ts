@@ -11,6 +11,7 @@ import { BankAudit, bank } from '../support/bank-audit.ts'
 import { expectReached } from '../support/minimums.ts'
 import { seeds } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
+import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { type Incarnation, runCrowd } from './crowd.ts'
 import { type Counts, type Faults, FaultyBackend, NO_FAULTS, SimulatedStore } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
@@ -163,7 +164,7 @@ const MINIMUMS = {
 }
 
 test('sequenced jobs, messages and timers take effect once and in order', {
-  timeout: SEEDS.length * 30_000,
+  timeout: TEST_TIMEOUT_MS + SEEDS.length * 30_000,
 }, async () => {
   const reached: Counts = new Map()
   for (const seed of SEEDS) {

@@ -10,6 +10,8 @@ export const IDLE_MS = 20_000
 export const RECOVERY_MS = 40_000
 /** Ends a livelock that keeps producing new values. It is below the test timeout, which would not name the wait. */
 export const TOTAL_MS = 240_000
+/** The last resort behind the waits. A test of configurable size adds time for its workload. */
+export const TEST_TIMEOUT_MS = 300_000
 /** The options of a wait for a chaos workload, which stands still during a fault and can be configured to be large. */
 export const UNDER_FAULTS = { idleMs: RECOVERY_MS, isUnbounded: true }
 /** Time is counted in ticks, so a stall of the test process counts as one tick at most. */

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { retryUntil } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
+import { TEST_TIMEOUT_MS } from '../../support/wait.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const HOUR_MS = 3_600_000
@@ -69,7 +70,7 @@ export function eventSuite({ harness, capabilities }: SuiteContext): void {
     expect(await hf.sendEvent(paid, 17, 'new')).toMatchObject({ deduplicated: false })
   })
 
-  it('wakes many jobs with a few calls per page', { timeout: 60_000 + WAITERS * 30 }, async () => {
+  it('wakes many jobs with a few calls per page', { timeout: TEST_TIMEOUT_MS + WAITERS * 30 }, async () => {
     const hf = await harness().connect()
     await hf.enqueueMany(Array.from({ length: WAITERS }, () => ({ job: order, input: 'a' })))
     await run(hf)

@@ -5,6 +5,7 @@ import { JOB_STATES, type JobDefinition } from '#dist/src/core/job.js'
 import { fc } from '../../support/fast-check.ts'
 import { heartbeatOf } from '../../support/protocol.ts'
 import { seed } from '../../support/seeds.ts'
+import { TEST_TIMEOUT_MS } from '../../support/wait.ts'
 import { sequenceCommands } from './sequence-commands.ts'
 import type { Lease, Pair } from './store-pair.ts'
 import { STREAM_COMMANDS } from './stream-commands.ts'
@@ -456,4 +457,4 @@ export const MODEL_OPTIONS = {
 }
 
 /** A run takes about 0.4 s on PostgreSQL, and several times as long next to the chaos tests. */
-export const MODEL_TIMEOUT_MS = 30_000 + MODEL_OPTIONS.numRuns * 3_000
+export const MODEL_TIMEOUT_MS = TEST_TIMEOUT_MS + MODEL_OPTIONS.numRuns * 3_000

@@ -3,13 +3,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { Client, Pool } from 'pg'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eventually } from '../../support/event.ts'
 import { temporaryFolder, worksWithFullPool } from '../../support/full-pool-scene.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { silent } from '../../support/silent.ts'
-
-vi.setConfig({ testTimeout: 90_000 })
 
 /** SASLprep changes the ligature and the soft hyphen, and a password file must escape the colon. */
 const PASSWORD = 'ﬁ:s\u00ADecret'

@@ -2,14 +2,12 @@
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { onTestFinished, test, vi } from 'vitest'
+import { onTestFinished, test } from 'vitest'
 import { temporaryFolder, worksWithFullPool } from '../../support/full-pool-scene.ts'
 import { buildPreload } from '../../support/preload.ts'
 import { freePort } from '../../support/servers/free-port.ts'
 import { RedisCluster } from '../../support/servers/redis-cluster.ts'
 import { RedisServer, type RedisServerOptions } from '../../support/servers/redis-server.ts'
-
-vi.setConfig({ testTimeout: 90_000 })
 
 async function start(options?: RedisServerOptions): Promise<RedisServer> {
   const server = await RedisServer.start(options)

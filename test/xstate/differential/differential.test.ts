@@ -11,13 +11,14 @@ import { type DurableActor, defineMachine, durableActor, handleMachine, jobConte
 import { MachineTimers } from '#dist/src/xstate/timers.js'
 import { expectReached } from '../../support/minimums.ts'
 import { seeds } from '../../support/seeds.ts'
+import { TEST_TIMEOUT_MS } from '../../support/wait.ts'
 import { CrashingWorker, type CrashMode } from './crashing-worker.ts'
 import { generateMachine, TICK_MS } from './generator.ts'
 import { describeSnapshot, isTick, outcomeOf, type Recording, record, STEP_COUNT, type Step } from './reference.ts'
 
 /** The number of machines that share a worker. */
 const BATCH_SIZE = 5
-const TIMEOUT = { timeout: 60_000 + seeds(200).length * 1_000 }
+const TIMEOUT = { timeout: TEST_TIMEOUT_MS + seeds(200).length * 1_000 }
 
 /** A promise snoozes until its step, so that it holds no lease while the clock skips a tick. */
 class Promises {
