@@ -593,6 +593,18 @@ export const MUTANTS = [
     test: 'a resent claim returns all of its own jobs and no others, regardless of the number of leases',
   },
   {
+    guard: 'redis-close-drops-socket',
+    change: 'drop',
+    file: 'test/redis/connection/close.test.ts',
+    test: 'closes immediately while connecting',
+  },
+  {
+    guard: 'redis-close-ends-backoff',
+    change: 'drop',
+    file: 'test/redis/connection/close.test.ts',
+    test: 'closes immediately during the reconnect backoff',
+  },
+  {
     guard: 'redis-rejects-replica',
     change: 'false',
     file: 'test/redis/connection/server-states.test.ts',

@@ -1,19 +1,22 @@
-/** Measures how long a call waits, without the time during which the machine has stalled this process. */
-import { onTestFinished } from 'vitest'
+/**
+ * Measures how long a call takes, without the time that this thread has waited for a CPU. A saturated machine therefore
+ * adds nothing, but a timer, a busy loop and a blocking system call all count.
+ */
+import { existsSync, readFileSync } from 'node:fs'
 
-const TICK_MS = 5
-const GAP_MS_MAX = 20
+/** The second field is the time on the run queue, in nanoseconds. Only Linux has this file. */
+const SCHEDSTAT = '/proc/thread-self/schedstat'
 
-/** Returns a function that reads the milliseconds. Use it for upper limits only. It also omits a blocked event loop. */
+const waitedForCpuMs = (): number =>
+  existsSync(SCHEDSTAT) ? Number(readFileSync(SCHEDSTAT, 'latin1').split(' ')[1]) / 1e6 : 0
+
+/**
+ * Returns a function that reads the milliseconds. Use it for upper limits only, and only for a call that does not wait
+ * for another process, because that process may be waiting for a CPU.
+ */
 export function startStopwatch(): () => number {
-  let [elapsedMs, lastAt] = [0, performance.now()]
-  const read = (): number => {
-    const now = performance.now()
-    elapsedMs += Math.min(now - lastAt, GAP_MS_MAX)
-    lastAt = now
-    return elapsedMs
-  }
-  const timer = setInterval(read, TICK_MS)
-  onTestFinished(() => clearInterval(timer))
-  return read
+  // The readings of the wait enclose those of the clock, so that a stall between two readings is never counted.
+  const waitedBeforeMs = waitedForCpuMs()
+  const startedAt = performance.now()
+  return () => performance.now() - startedAt - (waitedForCpuMs() - waitedBeforeMs)
 }

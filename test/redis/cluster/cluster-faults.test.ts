@@ -59,9 +59,8 @@ test.each(['blackhole', 'stall'] as const)('delays only the calls to a node that
   await increment()
   proxy.set(fault)
   const failure = failureOf(increment())
-  const waitedMs = startStopwatch()
-  await Promise.all(OTHERS.map(increment))
-  expect(waitedMs()).toBeLessThan(CALL_MS / 2)
+  const others = Promise.all(OTHERS.map(increment))
+  expect(await Promise.race([failure, others.then(() => 'the other nodes answer')])).toBe('the other nodes answer')
   expect(await failure).toMatchObject({ code: 'STORE_TIMEOUT', outcome: 'unknown' })
   // From now on no call is sent to that node, so the outcome is 'notDone'.
   for (let call = 0; call < 3; call += 1) {

@@ -70,8 +70,9 @@ test('closes immediately while connecting', async () => {
   const proxy = await startProxy()
   const store = await open(proxy.url)
   proxy.set('blackhole')
+  const { accepted } = proxy.counters
   proxy.reset()
-  await eventually(() => proxy.connections > 0, 'the next try')
+  await eventually(() => proxy.counters.accepted > accepted, 'the next try')
   const waitedMs = startStopwatch()
   await store.close()
   expect(waitedMs()).toBeLessThan(200)

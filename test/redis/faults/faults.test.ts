@@ -3,7 +3,7 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
-import { eventually, within } from '../../support/event.ts'
+import { eventually } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
@@ -87,11 +87,9 @@ describe('a call', () => {
       const servers = await connect()
       await increment(servers)
       proxy.set(fault)
-      const failures = await within(
-        Promise.all(Array.from({ length: 50 }, () => failureOf(increment(servers)))),
-        'all failures',
-        CALL_MS * 3,
-      )
+      const waitedMs = startStopwatch()
+      const failures = await Promise.all(Array.from({ length: 50 }, () => failureOf(increment(servers))))
+      expect(waitedMs()).toBeLessThan(CALL_MS * 3)
       expect(new Set(failures.map(({ outcome }) => outcome))).toEqual(new Set(['unknown']))
       expect(failures[0]).toMatchObject({ code: 'STORE_TIMEOUT' })
       proxy.set('pass')

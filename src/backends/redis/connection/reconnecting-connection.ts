@@ -102,7 +102,9 @@ export class ReconnectingConnection {
   async close(): Promise<void> {
     this.state = 'closed'
     this.attempt.fail(closed(`Redis at ${this.server}`))
+    // @guard redis-close-drops-socket
     this.connection?.drop()
+    // @guard redis-close-ends-backoff
     this.endPause()
     await this.runLoop
   }
