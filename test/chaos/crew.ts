@@ -32,10 +32,15 @@ export class Member {
   }
 }
 
-export function workerMember(name: string, place: Place, options: Readonly<Record<string, unknown>>): Member {
+export function workerMember(
+  name: string,
+  place: Place,
+  options: Readonly<Record<string, unknown>>,
+  env: Readonly<Record<string, string>> = {},
+): Member {
   return new Member(
     name,
-    () => new Child('crew.mjs', [place.url, place.namespace, place.ledger, JSON.stringify(options)]),
+    () => new Child('crew.mjs', [place.url, place.namespace, place.ledger, JSON.stringify(options)], env),
   )
 }
 

@@ -7,8 +7,8 @@ import { processesSuite } from './processes.suite.ts'
 
 processesSuite({
   jobs: 3_000,
-  field: async () => {
-    const server = await PostgresServer.start()
+  field: async (env) => {
+    const server = await PostgresServer.start({ env })
     return {
       url: server.url,
       miscounts: () => miscounts(server),

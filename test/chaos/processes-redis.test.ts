@@ -5,8 +5,8 @@ import { processesSuite } from './processes.suite.ts'
 
 processesSuite({
   jobs: 3_000,
-  field: async () => {
-    const server = await RedisServer.start({ appendOnly: true, appendFsync: 'always' })
+  field: async (env) => {
+    const server = await RedisServer.start({ appendOnly: true, appendFsync: 'always', env })
     return { url: server.url, miscounts: (namespace) => miscounts(server, namespace), stop: () => server.stop() }
   },
 })

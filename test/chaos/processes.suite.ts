@@ -5,12 +5,18 @@
 import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { openBackend } from '#dist/src/backends/open.js'
+import { openClient } from '#dist/src/client/client.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { SeededRandom } from '../simulation/random.ts'
 import { START_MS } from '../support/child.ts'
-import { ignoringOutages } from '../support/outages.ts'
+import { ServerClock } from '../support/clock/server-clock.ts'
+import { ageExpiredLeases } from '../support/expired-lease.ts'
 import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { silent } from '../support/silent.ts'
+import { storeOptions } from '../support/store-options.ts'
 import { Member, type Place, producer, trouble, workerMember } from './crew.ts'
 import { deadWithoutRun, duplicatesOf, everyJob, nextNumber, readLedger, violations } from './ledgers/ledger.ts'
 
@@ -35,10 +41,12 @@ export interface ChaosStore {
 
 export interface Chaos {
   readonly jobs: number
-  readonly field: () => Promise<ChaosStore>
+  /** A server must start with `env`, which gives it the clock of the test. */
+  readonly field: (env: ServerClock['env']) => Promise<ChaosStore>
 }
 
 let chaosStore: ChaosStore
+let clock: ServerClock
 let folder: ServerFolder
 const members: Member[] = []
 
@@ -56,18 +64,27 @@ function startMembers(place: Place, jobsEach: number): readonly Member[] {
 
 export function processesSuite({ jobs, field: make }: Chaos): void {
   beforeAll(async () => {
-    chaosStore = await make()
+    clock = await ServerClock.make()
+    chaosStore = await make(clock.env)
     folder = await ServerFolder.make('chaos')
   })
   afterEach(() => Promise.all(members.splice(0).map(({ child }) => child.kill())))
   afterAll(async () => {
     await chaosStore?.stop()
     await folder?.remove()
+    await clock?.remove()
   })
 
   it(`completes ${jobs} jobs under SIGKILL, SIGSTOP past the lease and restarts`, () => play(jobs), 90_000)
 
   it('dead-letters no job that neither ran nor held a slot when its process was killed', crashAmongLastAttempts, 90_000)
+}
+
+async function maintainWithNewClient({ url, namespace }: Place): Promise<void> {
+  const platform = storeOptions(namespace, { clock: { ...systemClock, now: () => clock.now() } })
+  const backend = await openBackend(url, platform)
+  const hf = await openClient({ ...platform, backend, timers: systemTimers, options: { namespace, logger: silent } })
+  await hf.maintain().finally(() => hf.close())
 }
 
 /**
@@ -76,7 +93,7 @@ export function processesSuite({ jobs, field: make }: Chaos): void {
  */
 async function crashAmongLastAttempts(): Promise<void> {
   const place = { url: chaosStore.url, namespace: 'last-attempts', ledger: join(folder.path, 'last-attempts') }
-  const hf = ignoringOutages(await connect(chaosStore.url, { namespace: place.namespace }))
+  const hf = await connect(chaosStore.url, { namespace: place.namespace })
   const jobsOf = (length: number, maxAttempts: number, input: object = {}) =>
     Array.from({ length }, () => ({ job: 'task', input, options: { maxAttempts } }))
   const poison = { crashesFirst: true }
@@ -86,7 +103,8 @@ async function crashAmongLastAttempts(): Promise<void> {
   ]
   await hf.enqueueMany(requests)
   const start = (id: string): Member => {
-    const member = workerMember(id, place, { ...WORKER, id, workMs: 0 })
+    // SQLite takes its time from the process that calls it.
+    const member = workerMember(id, place, { ...WORKER, id, workMs: 0 }, clock.env)
     members.push(member)
     return member
   }
@@ -104,8 +122,10 @@ async function crashAmongLastAttempts(): Promise<void> {
     // The worker survives if its poison job was wrongly dead-lettered. The invariant below then names that job.
     await pollFor('the worker has died', async () => (hasExited || (await haveAllEnded()) ? true : undefined))
     // The next worker must find the jobs in their original order, so that it reaches the second poison job.
+    const running = (await everyJob(hf)).flatMap((job) => (job.state === 'running' ? job.id : []))
+    await ageExpiredLeases(hf, clock, running)
     await pollFor('the leases are recovered', async () => {
-      await hf.maintain()
+      await maintainWithNewClient(place)
       return (await hf.stats()).counts.running === 0 ? true : undefined
     })
   }

@@ -7,8 +7,8 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Child } from '../../support/child.ts'
 import { eventually, gate, nextEvent } from '../../support/event.ts'
+import { ageExpiredLeases } from '../../support/expired-lease.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { ignoringOutages } from '../../support/outages.ts'
 import { requirePosix } from '../../support/platform.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
@@ -32,6 +32,15 @@ const renewing = (backend: Backend, passes: (leaseMs: number) => boolean): Backe
     keepLeases: () => null,
   })
 
+/** Delays each heartbeat until the promise from `until` resolves. */
+const delayingHeartbeats = (backend: Backend, until: () => Promise<unknown> | null): Backend =>
+  over(backend, {
+    call: async (type, request) => {
+      if (type === 'worker.heartbeat') await until()
+      return backend.call(type, request)
+    },
+  })
+
 export function typeLeaseSuite(context: SuiteContext): void {
   const { harness } = context
 
@@ -48,10 +57,12 @@ export function typeLeaseSuite(context: SuiteContext): void {
       const hf = await harness().connect()
       const [short, long] = [defineJob('short', { lease: SHORT_MS }), defineJob('long', { lease: 2 * LONG_MS })]
       let isCut = false
-      const cut = await harness().connect({ wrap: (backend) => renewing(backend, () => !isCut) })
+      const end = gate<string>()
+      // A worker that still sends heartbeats has not crashed, so its job would be released without using an attempt.
+      const silenced = (backend: Backend) => delayingHeartbeats(backend, () => (isCut ? end.passed : null))
+      const cut = await harness().connect({ wrap: (backend) => renewing(silenced(backend), () => !isCut) })
       const jobs = [await hf.enqueue(short, null), await hf.enqueue(task, null), await hf.enqueue(long, null)] as const
       const lost: string[] = []
-      const end = gate<string>()
       const held = [short, task, long].map((type) =>
         handle(type, (_input, { signal }) => {
           signal.addEventListener('abort', () => lost.push(type.type))
@@ -64,8 +75,9 @@ export function typeLeaseSuite(context: SuiteContext): void {
       await eventually(async () => (await leftMs(hf, jobs[2])) > LONG_MS, 'the longest of the three')
       isCut = true
       const handlers = [short, task, long].map((type) => handle(type, () => 'of the second'))
-      await harness().worker(ignoringOutages(hf), { handlers, reap: 40 })
-      expect(await jobs[0].result({ timeout: '8s' })).toBe('of the second')
+      await ageExpiredLeases(hf, harness(), [jobs[0].id])
+      await harness().worker(await harness().connect(), { handlers, reap: 40 })
+      expect(await jobs[0].result()).toBe('of the second')
       expect(await outcomes(hf, jobs[0])).toEqual(['LEASE_EXPIRED', 'succeeded'])
       const [own, others] = [await leftMs(hf, jobs[1]), await leftMs(hf, jobs[2])]
       expect([own > SHORT_MS, own <= LONG_MS, others > LONG_MS, others <= 2 * LONG_MS]).toEqual([
@@ -139,12 +151,11 @@ export function typeLeaseSuite(context: SuiteContext): void {
       readonly job: JobHandle<string>
       readonly child: Child
       free(): void
+      /** Starts a worker in this process that would claim the job. */
+      compete(client?: Holdfast): Promise<unknown>
     }
 
-    /**
-     * Starts a child that holds the only job under the given type lease, and a worker in this process that would claim
-     * it.
-     */
+    /** Starts a child that holds the only job under the given type lease. */
     async function scene(how: 'spinUntil' | 'wait', lease: number, workerLease: number): Promise<Scene> {
       const folder = mkdtempSync(join(tmpdir(), 'holdfast-type-lease-'))
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -155,12 +166,14 @@ export function typeLeaseSuite(context: SuiteContext): void {
       await child.line('ready')
       const job = await hf.enqueue(task, null)
       await child.line('started')
-      await harness().worker(ignoringOutages(hf), { handlers: [handle(task, () => 'of the second')], reap: 40 })
-      return { hf, job, child, free: () => writeFileSync(file, '') }
+      const handlers = [handle(task, () => 'of the second')]
+      const compete = (client = hf) => harness().worker(client, { handlers, reap: 40 })
+      return { hf, job, child, compete, free: () => writeFileSync(file, '') }
     }
 
     it('renews a short type lease in time while the event loop is blocked', async () => {
-      const { hf, job, free } = await scene('spinUntil', SHORT_MS, LONG_MS)
+      const { hf, job, free, compete } = await scene('spinUntil', SHORT_MS, LONG_MS)
+      await compete()
       await isOwn(hf, job, SHORT_MS)
       const blockedAt = harness().now()
       await eventually(async () => {
@@ -175,9 +188,11 @@ export function typeLeaseSuite(context: SuiteContext): void {
 
     it('renews first after a SIGSTOP past the type lease, and rejects writes under the lost lease', async () => {
       requirePosix('signals')
-      const { hf, job, child } = await scene('wait', SHORT_MS, LONG_MS)
+      const { hf, job, child, compete } = await scene('wait', SHORT_MS, LONG_MS)
       await isOwn(hf, job, SHORT_MS)
       child.send('freeze')
+      await ageExpiredLeases(hf, harness(), [job.id])
+      await compete(await harness().connect())
       expect(await job.result()).toBe('of the second')
       child.signal('SIGCONT')
       expect(await child.line('signal')).toBe('signal LEASE_LOST')
@@ -188,7 +203,8 @@ export function typeLeaseSuite(context: SuiteContext): void {
     })
 
     it("keeps a job with a long type lease through a SIGSTOP past the worker's lease", async () => {
-      const { hf, job, child } = await scene('wait', LONG_MS, SHORT_MS)
+      const { hf, job, child, compete } = await scene('wait', LONG_MS, SHORT_MS)
+      await compete()
       await eventually(async () => (await leftMs(hf, job)) > LONG_MS / 2, 'the lease is the longer one')
       child.signal('SIGSTOP')
       const stoppedAt = harness().now()

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { defineJob, type EnqueueOptions, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Child } from '../../support/child.ts'
-import { ignoringOutages } from '../../support/outages.ts'
+import { ageExpiredLeases } from '../../support/expired-lease.ts'
 import { requirePosix } from '../../support/platform.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
@@ -22,6 +22,10 @@ interface Scene {
   readonly child: Child
   /** Creates the file that the `spinUntil` handler waits for. */
   readonly free: () => void
+  /** Starts the second worker. */
+  readonly compete: () => Promise<unknown>
+  /** Starts the second worker once the child's lease has expired. Resolves with the time of the expiry. */
+  readonly takeOver: () => Promise<number>
   /** Counts the runs of the job in the second worker. */
   readonly ownRuns: () => number
 }
@@ -38,7 +42,7 @@ export const appliesTo = isSharedByProcesses
 export function leaseKeeperSuite(context: SuiteContext): void {
   const { harness } = context
 
-  /** Starts a child that holds the only job, and a worker in this process that would claim it. */
+  /** Starts a child that holds the only job. The second worker runs in this process. */
   async function scene({ how, spinMs, worker = {}, job: options = {} }: SceneOptions): Promise<Scene> {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-keeper-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -55,8 +59,13 @@ export function leaseKeeperSuite(context: SuiteContext): void {
       runs += 1
       return 'of the second'
     })
-    await harness().worker(ignoringOutages(hf), { handlers: [handler], reap: 40 })
-    return { hf, job, child, free, ownRuns: () => runs }
+    const compete = (client = hf) => harness().worker(client, { handlers: [handler], reap: 40 })
+    const takeOver = async (): Promise<number> => {
+      const expiredAt = await ageExpiredLeases(hf, harness(), [job.id])
+      await compete(await harness().connect())
+      return expiredAt
+    }
+    return { hf, job, child, free, compete, takeOver, ownRuns: () => runs }
   }
 
   const outcomes = async (hf: Holdfast, { id }: JobHandle<string>): Promise<readonly string[]> =>
@@ -65,7 +74,8 @@ export function leaseKeeperSuite(context: SuiteContext): void {
   describe('lease keeper', () => {
     // Guarantees: L10.
     it('keeps a job while the event loop is blocked for three lease periods, and reports the duration', async () => {
-      const { hf, job, child, ownRuns } = await scene({ how: 'spin', spinMs: 3 * LEASE_MS })
+      const { hf, job, child, compete, ownRuns } = await scene({ how: 'spin', spinMs: 3 * LEASE_MS })
+      await compete()
       expect(await job.result()).toBe('of the child')
       expect([ownRuns(), await outcomes(hf, job)]).toEqual([0, ['succeeded']])
       const blockedMs = Number((await child.line('blocked')).split(' ')[1])
@@ -78,10 +88,11 @@ export function leaseKeeperSuite(context: SuiteContext): void {
     // Guarantees: L11.
     it('gives up a job after maxBlocked, runs it elsewhere, and discards the first result', async () => {
       const maxBlocked = 1.5 * LEASE_MS
-      const { hf, job, child, free } = await scene({ how: 'spinUntil', worker: { maxBlocked } })
+      const { hf, job, child, free, takeOver } = await scene({ how: 'spinUntil', worker: { maxBlocked } })
+      const expiredAt = await takeOver()
       expect(await job.result()).toBe('of the second')
-      const [first, second] = await hf.attempts(job.id)
-      expect((second?.startedAt ?? 0) - (first?.startedAt ?? 0)).toBeGreaterThan(maxBlocked)
+      const [first] = await hf.attempts(job.id)
+      expect(expiredAt - (first?.startedAt ?? expiredAt)).toBeGreaterThan(maxBlocked)
       free()
       expect(await child.line('lost')).toBe(`lost ${job.id}`)
       expect((await hf.get(job.id))?.output).toBe('of the second')
@@ -90,11 +101,12 @@ export function leaseKeeperSuite(context: SuiteContext): void {
 
     // Guarantees: L11.
     it('gives up a job that blocks past its timeout, regardless of maxBlocked', async () => {
-      const { hf, job, child, free } = await scene({
+      const { hf, job, child, free, takeOver } = await scene({
         how: 'spinUntil',
         worker: { maxBlocked: '1h' },
         job: { timeout: LEASE_MS },
       })
+      await takeOver()
       expect(await job.result()).toBe('of the second')
       free()
       expect(await child.line('lost')).toBe(`lost ${job.id}`)
@@ -102,7 +114,8 @@ export function leaseKeeperSuite(context: SuiteContext): void {
     })
 
     it('loses leases during a block if the renewal thread is disabled', async () => {
-      const { hf, job, free } = await scene({ how: 'spinUntil', worker: { maxBlocked: 0 } })
+      const { hf, job, free, takeOver } = await scene({ how: 'spinUntil', worker: { maxBlocked: 0 } })
+      await takeOver()
       expect(await job.result()).toBe('of the second')
       free()
       expect(await outcomes(hf, job)).toEqual(['LEASE_EXPIRED', 'succeeded'])
@@ -111,8 +124,9 @@ export function leaseKeeperSuite(context: SuiteContext): void {
     // Guarantees: L12, L13.
     it('renews first after resuming from SIGSTOP, and rejects writes under the lost lease', async () => {
       requirePosix('signals')
-      const { hf, job, child } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
+      const { hf, job, child, takeOver } = await scene({ how: 'wait', worker: { killGrace: '1h', concurrency: 2 } })
       child.send('freeze')
+      await takeOver()
       expect(await job.result()).toBe('of the second')
       const before = await hf.get(job.id)
       child.signal('SIGCONT')
