@@ -1,6 +1,6 @@
 /** Tests modules that have a pool of their own: how often they load, their devices, environment and memory. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, inThread, type JobContract, retry } from 'holdfast'
@@ -146,7 +146,7 @@ describe.each(['thread', 'process'] as const)('a module with setup() in a %s', (
     expect((await run(embed)).resources).toEqual({ cpu: 2, gpu: ['1'] })
   })
 
-  it('gives its device to another model or to an inline handler, and never shares it', async () => {
+  it('gives its device to another model or to an inline handler, with one load for each change', async () => {
     const inline = handle(light, (_input, { resources }) => ({ copy: log().at(-1) ?? '', resources, env: [] }), {
       needs: { gpu: 1 },
     })
@@ -157,6 +157,31 @@ describe.each(['thread', 'process'] as const)('a module with setup() in a %s', (
     await worker.stop()
     const copies = ['a0', 'b0', 'a0', 'b0', 'a0']
     expect(log()).toEqual(copies.flatMap((copy) => [`setup ${copy}`, `teardown ${copy}`]))
+  })
+
+  it('gives its device to another model or to an inline handler, and never shares it', async () => {
+    const record = (event: string): void => appendFileSync(join(folder, 'log'), `${event} inline0\n`)
+    const latecomers: Promise<Output>[] = []
+    const holdDevice = async (_input: object, { resources }: Pick<Output, 'resources'>): Promise<Output> => {
+      record('setup')
+      // Both models want the device for as long as this machine needs to load and unload a model elsewhere.
+      latecomers.push(run(embed), run(caption))
+      const elsewhere = await connect('memory:elsewhere', { logger: silent })
+      await elsewhere.worker({ handlers: [inThread(embed, model, { isolation })] }).finally(() => elsewhere.close())
+      record('teardown')
+      return { copy: 'inline', resources, env: [] }
+    }
+    const handlers = [onGpu(embed, 'a'), onGpu(caption, 'b'), handle(light, holdDevice, { needs: { gpu: 1 } })]
+    const worker = await hf.worker({ handlers, concurrency: 6, resources: { cpu: 8, gpu: ['0'] } })
+    const outputs = await Promise.all([embed, caption, light, embed].map((job) => run(job)))
+    outputs.push(...(await Promise.all(latecomers)))
+    await worker.stop()
+    expect(outputs).toMatchObject(Array(6).fill({ resources: { gpu: ['0'] } }))
+    // The order of the holders depends on their load times. Each must have left before the next one starts.
+    const onDevice = log().filter((line) => line.endsWith('0'))
+    const holders = onDevice.flatMap((line) => /^setup (.*)/.exec(line)?.[1] ?? [])
+    expect(onDevice).toEqual(holders.flatMap((holder) => [`setup ${holder}`, `teardown ${holder}`]))
+    expect(new Set(holders)).toEqual(new Set(['a0', 'b0', 'inline0']))
   })
 })
 
