@@ -11,7 +11,7 @@ import { originOf } from '../core/origin.ts'
 import { sharedReplayId } from '../core/replay-id.ts'
 import { isTrigger } from '../core/trigger.ts'
 import type { Finding } from '../findings/finding.ts'
-import { readStoreFindings } from '../findings/store.ts'
+import { isUnchecked, readStoreFindings } from '../findings/store.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { countInterruptions } from '../steps/interruptions.ts'
 import { infosOf, seenWorkers } from '../worker/worker-list.ts'
@@ -97,7 +97,7 @@ export async function readExplainContext(
 
 async function readWarnings(job: StoredJob, backend: BackendActor): Promise<readonly Finding[]> {
   return (await readStoreFindings(backend)).filter(
-    ({ level, queue = job.queue }) => level === 'bad' && queue === job.queue,
+    (each) => isUnchecked(each) || (each.level === 'bad' && (each.queue ?? job.queue) === job.queue),
   )
 }
 

@@ -137,7 +137,10 @@ export interface Explanation extends LaneAlias {
   readonly nextAction: NextAction
   /** Why the job is not running, most important reason first. Empty if nothing is known to block it. */
   readonly blockers: readonly Blocker[]
-  /** Severe problems of the store, from `health().warnings`. Absent if there are none or the job has finished. */
+  /**
+   * Severe problems of the store, from `health().warnings`, or `store_unchecked` if the check failed. Absent if there are
+   * none or the job has finished.
+   */
   readonly warnings?: readonly Finding[]
   /** What an operator can do. Null if nothing is wrong. */
   readonly suggestedAction: string | null

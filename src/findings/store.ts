@@ -11,6 +11,7 @@ import type { Warn } from '../core/telemetry.ts'
 import { formatDuration, showBytes } from '../explain/wording.ts'
 import { bySeverity, type Finding, finding } from './finding.ts'
 
+/** The time limit for a health probe. A person who asks for the findings waits as long as for any other store call. */
 export const INSPECTION_MS = 1_000
 /** A tenth of a large disk is still plenty of room. */
 const NEARLY_FULL = { freeShare: 0.1, freeBytes: { memory: Number.POSITIVE_INFINITY, disk: 1e9 } } as const
@@ -25,7 +26,7 @@ const TASKS_SHOWN = 3
 /** Resolves within `timeLimitMs`. Never rejects. */
 export async function readStoreFindings(
   backend: BackendActor,
-  timeLimitMs = INSPECTION_MS,
+  timeLimitMs: number = backend.deadlineMs,
   only?: 'space',
 ): Promise<Finding[]> {
   const findings = await backend
@@ -34,6 +35,8 @@ export async function readStoreFindings(
   const rejected = rejectedWrite(backend).filter(({ kind }) => !findings.some((each) => each.kind === kind))
   return [...rejected, ...findings].sort(bySeverity).slice(0, FINDINGS_MAX)
 }
+
+export const isUnchecked = ({ kind }: Finding): boolean => kind === 'store_unchecked'
 
 function uncheckedFinding({ code, message }: HoldfastError): Finding {
   const cause = code === 'STORE_TIMEOUT' ? '. The store or its network is slow, which can delay or stop jobs' : ''

@@ -21,7 +21,6 @@ afterEach(() => stage.clear())
 
 const task = defineJob<string | Buffer>('task')
 const PAYLOAD = 'x'.repeat(100_000)
-const POLL = { timeout: 20_000 }
 
 async function limitMemory(server: RedisServer, shareOfUsed: number): Promise<void> {
   const used = /used_memory:(\d+)/.exec(String(await server.command('INFO', 'memory')))?.[1]
@@ -125,14 +124,12 @@ describe('Redis', () => {
     expect(await rejection(hf.enqueue(task, ''))).toMatchObject({ message: expect.stringMatching(remedy) })
     expect((await healthNaming(hf, remedy)).ok).toBe(true)
     expect((await cli('doctor')).stdout).toContain('store_full')
-    // Like health(), explain and the dashboard give up on an inspection that takes over a second.
-    await expect.poll(async () => (await cli('explain', delayed.id)).stdout, POLL).toMatch(remedy)
+    expect((await cli('explain', delayed.id)).stdout).toMatch(remedy)
     const get = (path: string, user = {}) =>
       hf.dashboard({ authorize: () => user })(new Request(`http://localhost/api/${path}`))
-    const firstFinding = async () => ((await (await get('overview')).json()) as Overview).verdicts[0]
-    await expect.poll(firstFinding, POLL).toMatchObject({ kind: 'store_full' })
+    expect(((await (await get('overview')).json()) as Overview).verdicts[0]).toMatchObject({ kind: 'store_full' })
     for (const path of ['overview', `jobs/${delayed.id}`]) {
-      await expect.poll(async () => (await get(path)).text(), POLL).toContain('store_full')
+      expect(await (await get(path)).text()).toContain('store_full')
       expect(await (await get(path, { queues: ['default'] })).text()).not.toContain('store_full')
     }
     await hf.maintain()

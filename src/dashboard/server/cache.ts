@@ -14,6 +14,7 @@ import { JOB_STATES, type JobRecord } from '../../core/job.ts'
 import type { LimitUsage } from '../../explain/limit-status.ts'
 import { readBlockedJobs } from '../../findings/blocked-jobs.ts'
 import type { Finding } from '../../findings/finding.ts'
+import { isUnchecked } from '../../findings/store.ts'
 import type { WorkerInfo } from '../../worker/worker-list.ts'
 import type { DataSource } from './data-source.ts'
 import { findFailedMachines } from './entities/instance-counts.ts'
@@ -235,10 +236,17 @@ export class DashboardCache {
     this.ready.add(this.now(), new Map(depths))
   }
 
-  /** A failed check would stay on the page after a short outage, so the last known findings are kept instead. */
+  /**
+   * A failed check is shown beside the last known findings. It also fails the refresh, which is then retried soon, so
+   * that the finding does not stay on the page after a short outage.
+   */
   async #loadStoreFindings(previous: readonly Finding[] | null): Promise<readonly Finding[]> {
     const findings = await this.#source.storeFindings()
-    return findings.some(({ kind }) => kind === 'store_unchecked') ? (previous ?? []) : findings
+    const unchecked = findings.find(isUnchecked)
+    if (unchecked === undefined) return findings
+    const lastKnown = previous?.filter(({ kind }) => !findings.some((each) => each.kind === kind)) ?? []
+    this.storeFindings.set([...findings, ...lastKnown])
+    throw new Error(unchecked.text)
   }
 
   async #loadBlockedJobs(): Promise<readonly Finding[]> {
