@@ -1,7 +1,4 @@
-// A producer and many workers in child processes, and the record of the jobs that they ran.
-import { fork } from 'node:child_process'
-import { once } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
+// A producer and many workers, and the record of the jobs that they ran.
 
 const WORKERS_PER_PROCESS = 250
 const KEYS = 97
@@ -9,28 +6,6 @@ const POLL_MS = 20
 const STALL_MS = 60_000
 
 export const times = (length, make) => Array.from({ length }, (_, index) => make(index))
-
-function startMember(options, onRun) {
-  const child = fork(new URL('./member.mjs', import.meta.url), [JSON.stringify(options)], { execArgv: [] })
-  const exited = once(child, 'exit')
-  const replies = []
-  child.on('message', ({ id, runs }) => {
-    runs.forEach(onRun)
-    replies[id]()
-  })
-  return {
-    call: (command, argument) =>
-      new Promise((resolve, reject) => {
-        const fail = () => reject(new Error(`fleet: a ${options.side} process exited during '${command}'`))
-        exited.then(fail)
-        child.send({ id: replies.push(resolve) - 1, command, argument }, (error) => error && fail())
-      }),
-    stop() {
-      child.kill('SIGKILL')
-      return exited
-    },
-  }
-}
 
 export class Fleet {
   /** The id and the start latency of each job whose handler has finished. */
@@ -40,16 +15,17 @@ export class Fleet {
   #members
 
   /** `options.kind` is what the workers serve: 'queue', 'services' (two job types in one queue), 'topic' or 'stream'. */
-  constructor(options) {
+  constructor(options, host) {
     const { workers, processes = Math.ceil(workers / WORKERS_PER_PROCESS) } = options
     const onRun = (run) => {
       this.runs.push(run)
       this.#unfinished.delete(run.id)
     }
     this.options = options
+    this.host = host
     this.services = options.kind === 'services' ? Math.min(2, workers) : 1
-    this.producer = startMember(options, onRun)
-    this.#members = times(processes, () => startMember(options, onRun))
+    this.producer = host.startMember(options, onRun)
+    this.#members = times(processes, () => host.startMember(options, onRun))
   }
 
   async start() {
@@ -80,11 +56,11 @@ export class Fleet {
     for (;;) {
       const runs = await this.countRuns()
       if (condition()) return
-      if (runs > progress.runs) progress = { runs, at: performance.now() }
-      if (performance.now() - progress.at > STALL_MS) {
+      if (runs > progress.runs) progress = { runs, at: this.host.now() }
+      if (this.host.now() - progress.at > STALL_MS) {
         throw new Error(`fleet: ${this.options.side} stalled with ${this.#unfinished.size} unfinished jobs`)
       }
-      await sleep(POLL_MS)
+      await this.host.sleep(POLL_MS)
     }
   }
 

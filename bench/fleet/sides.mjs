@@ -5,9 +5,10 @@ const STREAM = 'events'
 
 const queueNames = ({ kind, queues }) => Array.from({ length: queues }, (_, index) => `${kind}-${index}`)
 
-async function holdfast(options) {
+async function holdfast(options, connectOnHost) {
   const { url, namespace, kind, concurrency, partitions } = options
-  const { connect, defineJob, handle } = await import('../holdfast.mjs')
+  const { connect: connectInRealTime, defineJob, handle } = await import('../holdfast.mjs')
+  const connect = connectOnHost ?? connectInRealTime
   const queues = queueNames(options)
   const types = ['invoice', 'email'].map((type) => defineJob(type))
   const settings = { namespace, ...(kind === 'topic' && { topics: { [queues[0]]: { partitions } } }) }

@@ -1,6 +1,5 @@
 // The workloads of a fleet. `run(fleet, measure)` calls `measure` once, and returns the runs whose start latency counts.
 // `measure()` lasts for the `seconds` of the options, and `measure(action)` as long as the action.
-import { setTimeout as sleep } from 'node:timers/promises'
 import { times } from './fleet.mjs'
 
 /** Jobs flow for this long before the measurement, so that it sees a steady state. */
@@ -26,10 +25,10 @@ async function steady(fleet, measure, fields = {}) {
   const leadSeconds = fields.delay === undefined ? LEAD_SECONDS : TIMED_LEAD_SECONDS + fields.delay / 1_000
   const jobs = times(rate * (leadSeconds + seconds), () => fleet.newJob(fields))
   const add = async (job, index) => {
-    await sleep(((index + scatter(index)) * 1_000) / rate)
+    await fleet.host.sleep(((index + scatter(index)) * 1_000) / rate)
     await fleet.producer.call('add', job)
   }
-  await Promise.all([...jobs.map(add), sleep(leadSeconds * 1_000).then(() => measure())])
+  await Promise.all([...jobs.map(add), fleet.host.sleep(leadSeconds * 1_000).then(() => measure())])
   await fleet.drain()
   // This includes jobs that started after the measurement, which may be the slowest.
   return fleet.runs.filter(({ id }) => id >= jobs[rate * LEAD_SECONDS].id)
@@ -47,7 +46,7 @@ async function limited(fleet, measure) {
   // The backlog must outlast the initial burst and the measurement.
   await addBacklog(fleet, rate * (seconds + TIMED_LEAD_SECONDS + 4))
   // A limiter with fixed windows starts its jobs at whole seconds, so the measurement begins between two of them.
-  await sleep(TIMED_LEAD_SECONDS * 1_000 + 500)
+  await fleet.host.sleep(TIMED_LEAD_SECONDS * 1_000 + 500)
   await measure()
   await fleet.producer.call('limit', null)
   await fleet.drain()
@@ -59,7 +58,7 @@ async function scheduled(fleet, measure) {
   const before = await fleet.countRuns()
   await fleet.producer.call('schedule', ids)
   await fleet.until(() => fleet.runs.length >= before + TIMED_LEAD_SECONDS * ids.length)
-  await sleep(500)
+  await fleet.host.sleep(500)
   const first = await fleet.countRuns()
   await measure()
   await fleet.producer.call('unschedule', ids)

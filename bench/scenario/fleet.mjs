@@ -1,6 +1,6 @@
 // What a fleet of workers costs its store, and how soon its jobs start. One fleet runs several workloads in turn.
-import { setTimeout as sleep } from 'node:timers/promises'
 import { Fleet } from '../fleet/fleet.mjs'
+import { REAL_HOST } from '../fleet/host.mjs'
 import { Network } from '../fleet/network.mjs'
 import { WORKLOADS } from '../fleet/workloads.mjs'
 import { peerVersion } from '../setup.mjs'
@@ -44,9 +44,9 @@ export const defaults = {
 }
 
 /** Returns the rates per second while `action` runs. The servers of the tests do not report their CPU time. */
-async function ratesOf({ fleet, network, server }, action = () => sleep(fleet.options.seconds * 1_000)) {
+async function ratesOf({ fleet, network, server }, action = () => fleet.host.sleep(fleet.options.seconds * 1_000)) {
   const serverCosts = await server.watch?.()
-  const read = async () => [await fleet.countRuns(), network.calls, network.bytes, performance.now() / 1_000]
+  const read = async () => [await fleet.countRuns(), network.calls, network.bytes, fleet.host.now() / 1_000]
   const before = await read()
   await action()
   const [jobs, calls, bytes, seconds] = (await read()).map((value, index) => value - before[index])
@@ -80,7 +80,7 @@ async function runFleet(setup) {
   await fleet.start()
   // A queue that has never had a job needs no maintenance, which would understate the idle cost.
   await fleet.producer.call('add', fleet.newJob())
-  await sleep(workers === 1 ? LONE_SETTLE_MS : SETTLE_MS)
+  await fleet.host.sleep(workers === 1 ? LONE_SETTLE_MS : SETTLE_MS)
   await fleet.drain()
   await fleet.recover()
   const rows = []
@@ -93,7 +93,7 @@ async function runFleet(setup) {
   return rows
 }
 
-export async function run({ server, ...options }, side = 'holdfast') {
+export async function run({ server, host = REAL_HOST, ...options }, side = 'holdfast') {
   const { workloads, rtt } = options
   const kinds = new Set(workloads.flatMap((name) => WORKLOADS[name].kind ?? []))
   const network = await Network.open(server, rtt)
@@ -101,7 +101,7 @@ export async function run({ server, ...options }, side = 'holdfast') {
   try {
     for (const kind of kinds.size === 0 ? ['queue'] : kinds) {
       // In its own namespace, a fleet does not see the heartbeats of the previous one.
-      const fleet = new Fleet({ ...options, side, kind, namespace: kind, url: network.url })
+      const fleet = new Fleet({ ...options, side, kind, namespace: kind, url: network.url }, host)
       for (const [name, row] of await runFleet({ fleet, network, server }).finally(() => fleet.stop())) {
         if (!rows.has(name)) rows.set(name, row)
       }

@@ -13,6 +13,7 @@ import { RedisServer } from '../support/servers/redis-server.ts'
 
 const NAME = 'orders'
 const PARTITIONS = [0, 1, 2, 3]
+const RESTART_MS = 1_000
 const STORES = [
   { name: 'redis', open: openRedis, start: () => RedisServer.start() },
   { name: 'redis-cluster', open: openRedis, start: () => RedisCluster.start({ replicas: 0 }) },
@@ -67,7 +68,10 @@ describe.each(STORES)('on $name', ({ open, start }) => {
       for (let round = 0; round < rounds; round += 1) {
         for (const client of receivers) client.hints = 0
         await send()
-        if (!(await eventually(hasArrived, 'the hint arrives', 1_000).catch(() => false))) return false
+        // A late hint only restarts the rounds.
+        const restartAt = performance.now() + RESTART_MS
+        await eventually(() => hasArrived() || performance.now() > restartAt, 'the hint arrives')
+        if (!hasArrived()) return false
       }
       return others.reduce((sum, { hints }) => sum + hints, 0) <= rounds * extraPerHint
     }, 'the hints reach the expected clients')
