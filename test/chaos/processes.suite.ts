@@ -9,10 +9,9 @@ import { openBackend } from '#dist/src/backends/open.js'
 import { openClient } from '#dist/src/client/client.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { SeededRandom } from '../simulation/random.ts'
-import { START_MS } from '../support/child.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
+import { retryUntil } from '../support/event.ts'
 import { ageExpiredLeases } from '../support/expired-lease.ts'
-import { pollFor } from '../support/poll.ts'
 import { seed } from '../support/seeds.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
@@ -75,9 +74,9 @@ export function processesSuite({ jobs, field: make }: Chaos): void {
     await clock?.remove()
   })
 
-  it(`completes ${jobs} jobs under SIGKILL, SIGSTOP past the lease and restarts`, () => play(jobs), 90_000)
+  it(`completes ${jobs} jobs under SIGKILL, SIGSTOP past the lease and restarts`, () => play(jobs))
 
-  it('dead-letters no job that neither ran nor held a slot when its process was killed', crashAmongLastAttempts, 90_000)
+  it('dead-letters no job that neither ran nor held a slot when its process was killed', crashAmongLastAttempts)
 }
 
 async function maintainWithNewClient({ url, namespace }: Place): Promise<void> {
@@ -114,27 +113,28 @@ async function crashAmongLastAttempts(): Promise<void> {
     const { completed, dlq } = (await hf.stats()).counts
     return completed + dlq === requests.length
   }
+  const progress = async () => (await hf.stats()).counts
   for (const id of idleSlots.keys()) {
     let hasExited = false
     void start(id).child.exited.then(() => {
       hasExited = true
     })
     // The worker survives if its poison job was wrongly dead-lettered. The invariant below then names that job.
-    await pollFor('the worker has died', async () => (hasExited || (await haveAllEnded()) ? true : undefined))
+    await retryUntil(async () => hasExited || (await haveAllEnded()), 'the worker has died', { progress })
     // The next worker must find the jobs in their original order, so that it reaches the second poison job.
     const running = (await everyJob(hf)).flatMap((job) => (job.state === 'running' ? job.id : []))
     await ageExpiredLeases(hf, clock, running)
-    await pollFor('the leases are recovered', async () => {
+    await retryUntil(async () => {
       await maintainWithNewClient(place)
-      return (await hf.stats()).counts.running === 0 ? true : undefined
-    })
+      return (await hf.stats()).counts.running === 0
+    }, 'the leases are recovered')
   }
   start('last')
-  await pollFor('all jobs have ended', async () => {
+  await retryUntil(async () => {
     if (await haveAllEnded()) return true
     const workers = members.map(({ child }) => ({ wasKilled: child.wasKilled, errors: child.errors }))
     throw new Error(JSON.stringify({ counts: (await hf.stats()).counts, workers }))
-  })
+  }, 'all jobs have ended')
   const [jobs, ledger] = [await everyJob(hf), readLedger(place.ledger)]
   expect(deadWithoutRun(jobs, ledger, idleSlots).slice(0, 20)).toEqual([])
   expect(jobs.filter(({ id, maxAttempts }) => (ledger.runs.get(id)?.length ?? 0) > maxAttempts)).toEqual([])
@@ -148,14 +148,14 @@ async function play(total: number): Promise<void> {
   const place = { url: chaosStore.url, namespace: NAMESPACE, ledger: join(folder.path, 'ledger') }
   const hf = await connect(chaosStore.url, { namespace: NAMESPACE })
   const crew = startMembers(place, total / 2)
-  await Promise.all(crew.map(({ child }) => child.line('ready', START_MS)))
+  await Promise.all(crew.map(({ child }) => child.line('ready')))
   const completed = async (): Promise<number> => (await hf.stats()).counts.completed
   const isEnough = async (): Promise<boolean> => (await completed()) >= 0.8 * total
   const { kills, freezes } = await trouble(crew, { random, leaseMs: LEASE_MS, least: FAULTS_MIN, isEnough })
   // The replacement of a killed producer enqueues the remaining jobs.
   for (const each of crew.slice(4)) await each.child.line('done')
   const healedAt = performance.now()
-  await pollFor('all jobs have ended', async () => ((await completed()) === total ? true : undefined))
+  await retryUntil(async (see) => see(await completed()) === total, 'all jobs have ended')
   const drainMs = Math.round(performance.now() - healedAt)
   const ledger = readLedger(place.ledger)
   const [found, { counts }] = [await violations(hf, ledger, LEASE_MS), await hf.stats()]

@@ -7,9 +7,8 @@ import { openBackend } from '#dist/src/backends/open.js'
 import type { Overview } from '#dist/src/dashboard/api.js'
 import { RedisStage } from '../redis/stage.ts'
 import { runInProcess } from '../support/cli.ts'
-import { rejection } from '../support/event.ts'
+import { eventually, rejection, retryUntil } from '../support/event.ts'
 import { checkedHealth, healthNaming } from '../support/health.ts'
-import { pollFor } from '../support/poll.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { RedisCluster } from '../support/servers/redis-cluster.ts'
@@ -84,7 +83,7 @@ describe('Redis', () => {
     const { stdout } = await runInProcess(['doctor', '--namespace', stage.namespace], env)
     expect(stdout).toContain('store_full')
     expect(stdout).not.toMatch(/store_unchecked|not measured/)
-  }, 60_000)
+  })
 
   it('names each Cluster primary that is full', async () => {
     const cluster = await RedisCluster.start({ replicas: 0 })
@@ -96,12 +95,12 @@ describe('Redis', () => {
       await node.command('CONFIG', 'SET', 'maxmemory', 1)
       await healthNaming(hf, new RegExp(`^store_full: .*:${node.port} `))
     }
-  }, 60_000)
+  })
 
   it('reports everywhere that retained jobs fill the memory, and the advised purge frees it', async () => {
     const server = await stage.server({ appendOnly: false })
     const logged: string[] = []
-    const logLine = (code: string) => pollFor(code, async () => logged.find((line) => line.includes(`"${code}"`)))
+    const logLine = (code: string) => eventually(() => logged.find((line) => line.includes(`"${code}"`)), code)
     const env = { HOLDFAST_URL: server.url, HOLDFAST_LOG: 'silent' }
     const cli = (...args: string[]) => runInProcess([...args, '--namespace', stage.namespace], env)
     const hf = await stage.client(server.url, { logger: pino({}, { write: (line: string) => logged.push(line) }) })
@@ -111,10 +110,10 @@ describe('Redis', () => {
     await hf.worker({ handlers: [handle(task, () => 'done')], reap: 50 })
     await Promise.all(jobs.map((job) => job.result()))
     // Redis shrinks its client buffers over time, so the limit must follow the usage.
-    await pollFor('the worker warns early', async () => {
+    await retryUntil(async () => {
       await limitMemory(server, 1.05)
       return logged.find((line) => line.includes('STORE_NEARLY_FULL'))
-    })
+    }, 'the worker warns early')
     await server.command('CONFIG', 'SET', 'maxmemory', 9_000_000)
 
     const remedy = /retention.*holdfast purge QUEUE --state completed/
@@ -138,7 +137,7 @@ describe('Redis', () => {
     expect(await cli('purge', 'default', '--state', 'completed')).toMatchObject({ code: 0 })
     expect((await hf.stats()).total).toBe(1)
     await expectRecovery(hf)
-  }, 60_000)
+  })
 })
 
 it('PostgreSQL: names a read-only server, and stays ready while the job table is locked', async () => {
@@ -160,7 +159,7 @@ it('PostgreSQL: names a read-only server, and stays ready while the job table is
   expect((await healthNaming(hf, /^writes_refused: .*default_transaction_read_only/)).ok).toBe(true)
   await setReadOnly('off')
   await expectRecovery(hf)
-}, 60_000)
+})
 
 it('SQLite: names a file that is open read-only', async () => {
   const url = `sqlite:${await stage.file('jobs.db')}`
