@@ -32,13 +32,14 @@ const renewing = (backend: Backend, passes: (leaseMs: number) => boolean): Backe
     keepLeases: () => null,
   })
 
-/** Delays each heartbeat until the promise from `until` resolves. */
-const delayingHeartbeats = (backend: Backend, until: () => Promise<unknown> | null): Backend =>
+/** Delays each call until the promise from `until` resolves. */
+const delaying = (backend: Backend, until: () => Promise<unknown> | null): Backend =>
   over(backend, {
     call: async (type, request) => {
-      if (type === 'worker.heartbeat') await until()
+      await until()
       return backend.call(type, request)
     },
+    keepLeases: () => null,
   })
 
 export function typeLeaseSuite(context: SuiteContext): void {
@@ -55,23 +56,24 @@ export function typeLeaseSuite(context: SuiteContext): void {
     // Guarantees: L14.
     it("recovers a job when its type's lease expires, while other types on the same worker keep running", async () => {
       const hf = await harness().connect()
-      const [short, long] = [defineJob('short', { lease: SHORT_MS }), defineJob('long', { lease: 2 * LONG_MS })]
+      const [short, long] = [defineJob('short', { lease: FAST_MS }), defineJob('long', { lease: 2 * LONG_MS })]
       let isCut = false
       const end = gate<string>()
-      // A worker that still sends heartbeats has not crashed, so its job would be released without using an attempt.
-      const silenced = (backend: Backend) => delayingHeartbeats(backend, () => (isCut ? end.passed : null))
-      const cut = await harness().connect({ wrap: (backend) => renewing(silenced(backend), () => !isCut) })
+      // Once cut off, the worker can neither reclaim its job nor send a heartbeat that shows that it has not crashed.
+      const cut = await harness().connect({ wrap: (backend) => delaying(backend, () => (isCut ? end.passed : null)) })
       const jobs = [await hf.enqueue(short, null), await hf.enqueue(task, null), await hf.enqueue(long, null)] as const
       const lost: string[] = []
+      let startedCount = 0
       const held = [short, task, long].map((type) =>
         handle(type, (_input, { signal }) => {
+          startedCount += 1
           signal.addEventListener('abort', () => lost.push(type.type))
           return end.passed
         }),
       )
-      // All slots stay occupied, so this worker cannot reclaim the job that it loses.
       await harness().worker(cut, { handlers: held, lease: LONG_MS, concurrency: 3, killGrace: '15s' })
-      await isOwn(hf, jobs[0], SHORT_MS)
+      await eventually(() => startedCount === 3, 'all handlers have started')
+      await isOwn(hf, jobs[0], FAST_MS)
       await eventually(async () => (await leftMs(hf, jobs[2])) > LONG_MS, 'the longest of the three')
       isCut = true
       const handlers = [short, task, long].map((type) => handle(type, () => 'of the second'))
@@ -80,12 +82,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       expect(await jobs[0].result()).toBe('of the second')
       expect(await outcomes(hf, jobs[0])).toEqual(['LEASE_EXPIRED', 'succeeded'])
       const [own, others] = [await leftMs(hf, jobs[1]), await leftMs(hf, jobs[2])]
-      expect([own > SHORT_MS, own <= LONG_MS, others > LONG_MS, others <= 2 * LONG_MS]).toEqual([
-        true,
-        true,
-        true,
-        true,
-      ])
+      expect([own > FAST_MS, own <= LONG_MS, others > LONG_MS, others <= 2 * LONG_MS]).toEqual([true, true, true, true])
       expect(await states(hf, jobs.slice(1))).toEqual(['running after 1', 'running after 1'])
       await eventually(() => lost.length > 0, 'its signal has fired')
       expect(lost).toEqual(['short'])
