@@ -18,7 +18,7 @@ const usage = { inputTokens: { total: 3 }, outputTokens: { total: 5 } }
 const finish = (unified) => ({ type: 'finish', finishReason: { unified, raw: unified }, usage })
 
 /** The model calls the tool that the prompt names, and then answers with the tool's result. */
-function mockModel(toolName, perform, crashPoint) {
+export function mockModel(toolName, perform, crashPoint) {
   async function* respond({ role, content }) {
     if (role !== 'tool') {
       perform(`plan ${toolName}`)

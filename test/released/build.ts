@@ -17,9 +17,6 @@ const CACHE = join(ROOT, 'node_modules/.cache/holdfast-releases')
 const BUILD_INPUTS = ['src', 'workers', 'scripts', 'package.json', 'tsconfig*.json', '*.config.*']
 const run = promisify(execFile)
 
-/** The time limit for a hook that calls `buildRelease`. */
-export const BUILD_MS = 300_000
-
 /** Node has no file locks, so this uses SQLite's. The operating system releases the lock of a process that dies. */
 async function withLock(path: string, work: () => Promise<void>): Promise<void> {
   const database = new Database(path, { timeout: 0 })

@@ -1,4 +1,4 @@
-// The application of `previous-release.test.ts`. Both builds run it, so it uses only the API of the previous release.
+// The application of `side-by-side.suite.ts`. Earlier builds run it too, so it uses only the API of 0.8.0.
 import { setTimeout } from 'node:timers/promises'
 import { assign, fromPromise, setup } from 'xstate'
 

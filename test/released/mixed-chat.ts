@@ -40,7 +40,13 @@ async function openBuild(dist: string, url: string, pay: () => string) {
   }
 }
 
-export async function mixedChat(previousDist: string, currentDist: string, url: string): Promise<void> {
+/** Set `refusesWrites` for a release whose workers cannot apply `chatHistory().write()`. */
+export async function mixedChat(
+  previousDist: string,
+  currentDist: string,
+  url: string,
+  { refusesWrites = false } = {},
+): Promise<void> {
   const pay = vi.fn(() => 'paid')
   const [previous, current] = [await openBuild(previousDist, url, pay), await openBuild(currentDist, url, pay)]
   let { route } = previous
@@ -76,11 +82,13 @@ export async function mixedChat(previousDist: string, currentDist: string, url: 
 
   await current.history().write({ append: [textMessage('assistant', 'Operator')] })
   const findWrite = async () => (await current.hf.list()).jobs.find(({ entity }) => entity?.message === 'write')
-  await eventually(async () => !!(await findWrite())?.lastFailure, 'the refusal by the previous release')
-  await worker.stop()
   const writeId = String((await findWrite())?.id)
-  await current.hf.retryNow(writeId)
-  await current.work()
+  if (refusesWrites) {
+    await eventually(async () => !!(await findWrite())?.lastFailure, 'the refusal by the previous release')
+    await worker.stop()
+    await current.hf.retryNow(writeId)
+    await current.work()
+  }
   await current.hf.result(writeId)
   route = previous.route
   await page.resumeStream()

@@ -8,11 +8,14 @@ import { RedisCluster } from '../support/servers/redis-cluster.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
-import { type ReleasedStore, type Route, redisMiscounts } from './store.ts'
+import { type ReleasedStore, redisMiscounts, type STORES } from './store.ts'
 
-type Target = Pick<ReleasedStore, 'url' | 'close'> & Partial<ReleasedStore>
+/** The stores through which `holdfast move` takes the data before the checks continue. */
+export type Route = readonly (keyof typeof STORES | 'cluster')[]
 
-const TARGETS: Readonly<Record<Route[number], () => Promise<Target>>> = {
+export type Target = Pick<ReleasedStore, 'url' | 'close'> & Partial<ReleasedStore>
+
+export const TARGETS: Readonly<Record<Route[number], () => Promise<Target>>> = {
   async sqlite() {
     const folder = await ServerFolder.make('moved')
     const path = join(folder.path, 'jobs.db')
@@ -36,18 +39,13 @@ const TARGETS: Readonly<Record<Route[number], () => Promise<Target>>> = {
 export const byQueue = <Item>(items: readonly Item[], of: (item: Item) => { readonly queue: string }): Item[] =>
   items.toSorted((a, b) => of(a).queue.localeCompare(of(b).queue))
 
-export const MOVE_TIMEOUT_MS = 120_000
-
-/** Returns the last store of the route. Closing it closes all of them, including `source`. */
-export async function moved(source: ReleasedStore, route: Route, namespace: string): Promise<ReleasedStore> {
-  const targets = await Promise.all(route.map((kind) => TARGETS[kind]()))
-  const closeTargets = () => Promise.all(targets.map((target) => target.close()))
-  try {
-    for (const [index, { url: to }] of targets.entries())
-      await moveStore({ from: (targets[index - 1] ?? source).url, to, namespace, logger: silent })
-  } catch (error) {
-    await closeTargets()
-    throw error
-  }
-  return { ...source, ...targets.at(-1), close: () => closeTargets().then(source.close) }
+/** Moves a namespace through all targets, and returns the last store. */
+export async function moved(
+  source: ReleasedStore,
+  targets: readonly Target[],
+  namespace: string,
+): Promise<ReleasedStore> {
+  for (const [index, { url: to }] of targets.entries())
+    await moveStore({ from: (targets[index - 1] ?? source).url, to, namespace, logger: silent })
+  return { ...source, ...targets.at(-1) }
 }

@@ -1,332 +1,91 @@
-/**
- * Deploys the current build over the previous release and rolls it back, on each store and under continuous load. The
- * two builds must work side by side, and the rollback must need no restore.
- */
-import { readFileSync, writeFileSync } from 'node:fs'
+/** The previous release and the current build work side by side on every store, and a rollback needs no restore. */
+import { execFile } from 'node:child_process'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import * as current from 'holdfast'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import runAgent from '../ai/structured-agent.mjs'
-import { CHAOS_STORES, type InspectedStore } from '../chaos/stores.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { pollFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/servers/server-process.ts'
+import { promisify } from 'node:util'
+import type * as holdfast from 'holdfast'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { CHAOS_STORES } from '../chaos/stores.ts'
+import { everyValue, miscounts, readEverything } from '../redis/archive/support.ts'
+import { temporaryFolder } from '../support/cli.ts'
+import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
-import { archiveOfNewNamespace } from './archive-new-namespace.ts'
-import { archiveRoundTrip } from './archive-round-trip.ts'
-import { blobApp, connectBoth, importBuild, large } from './blob-app.mjs'
-import { BUILD_MS, buildRelease } from './build.ts'
-import { closedRedis } from './closed-redis.ts'
-import { BLOCKING_PARTS, PARTS } from './deploy-app.mjs'
+import { eventApp } from './event-app.mjs'
 import { mixedChat } from './mixed-chat.ts'
-import { previousPageSuite } from './previous-page.ts'
+import { PREVIOUS } from './releases.mjs'
+import { describeSideBySide } from './side-by-side.suite.ts'
+import { CURRENT_DIST, useRelease } from './use-release.ts'
 
-const PREVIOUS = { version: '0.8.0', commit: 'ebc863e0' }
+const folder = temporaryFolder()
 
-const CURRENT_DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
-const SCRIPT = new URL('./deploy-process.mjs', import.meta.url).href
-const DEPLOYS_MS = 400_000
-const NAMESPACE = 'deploy'
-
-type Kind = keyof typeof PARTS
-
-/** A line of the ledger. `by` is the name of the writer's deployment. */
-type Entry = { readonly id: string; readonly by: string } & (
-  | { readonly event: 'accepted'; readonly kind: Kind; readonly isHeld: boolean }
-  | { readonly event: 'held' }
-  | { readonly event: 'ran'; readonly part: string }
-)
-
-/** A piece of work that a producer has submitted, with the parts that have run. */
-interface Work {
-  readonly id: string
-  readonly kind: Kind
-  readonly producer: string
-  readonly isHeld: boolean
-  readonly hasReachedHold: boolean
-  readonly parts: readonly string[]
-  /** The deployment that ran each part. */
-  readonly workers: readonly string[]
-}
-
-function readWork(ledger: string): readonly Work[] {
-  const lines = readFileSync(ledger, 'utf8').split('\n').slice(0, -1)
-  const entriesById = new Map<string, Entry[]>()
-  for (const entry of lines.map((line): Entry => JSON.parse(line)))
-    entriesById.set(entry.id, [...(entriesById.get(entry.id) ?? []), entry])
-  return [...entriesById].flatMap(([id, entries]) => {
-    const accepted = entries.find((entry) => entry.event === 'accepted')
-    if (accepted?.event !== 'accepted') return []
-    const runs = entries.flatMap((entry) => (entry.event === 'ran' ? [entry] : []))
-    return {
-      id,
-      kind: accepted.kind,
-      producer: accepted.by,
-      isHeld: accepted.isHeld,
-      hasReachedHold: entries.some(({ event }) => event === 'held'),
-      parts: runs.map(({ part }) => part),
-      workers: runs.map(({ by }) => by),
-    }
-  })
-}
-
-const isFinished = ({ kind, parts }: Work): boolean => parts.length >= PARTS[kind].length
-
-function hasRunOnceInOrder({ kind, parts }: Work): boolean {
-  if (kind === 'burst') return String([...parts].sort()) === String([...PARTS.burst].sort())
-  return String(parts) === String(PARTS[kind])
-}
-
-/** A worker and a producer of one build. */
-interface Deployment {
-  readonly name: string
-  readonly worker: Child
-  readonly producer: Child
-}
-
-/** The processes of an application on one store. */
-class Fleet {
-  readonly #children: Child[] = []
-
-  constructor(
-    private readonly store: InspectedStore,
-    private readonly ledger: string,
-    private readonly kinds: readonly Kind[],
-  ) {}
-
-  /** Refused calls and error logs. */
-  get errors(): string {
-    return this.#children.map(({ errors }) => errors).join('')
-  }
-
-  async start(role: 'worker' | 'producer', name: string, dist: string): Promise<Child> {
-    const child = new Child(SCRIPT, [this.store.url, NAMESPACE, this.ledger, role, name], { HOLDFAST_DIST: dist })
-    this.#children.push(child)
-    await child.line('ready', START_MS)
-    return child
-  }
-
-  async stop(child: Child): Promise<void> {
-    child.send('stop')
-    await child.line('stopped', START_MS)
-  }
-
-  async kill(): Promise<void> {
-    await Promise.all(this.#children.map((child) => child.kill()))
-  }
-
-  /** Waits until `findMissing` returns nothing, and fails early if a process reports an error. */
-  async until(what: string, findMissing: (work: readonly Work[]) => readonly string[]): Promise<void> {
-    await pollFor(what, async () => {
-      const missing = findMissing(readWork(this.ledger))
-      if (missing.length === 0 || this.errors !== '') return true
-      throw new Error(`missing ${missing.join(', ')}`)
-    })
-    expect(this.errors, what).toBe('')
-  }
-
-  untilEveryKind(what: string, matches: (work: Work) => boolean): Promise<void> {
-    return this.until(what, (all) => this.kinds.filter((kind) => !all.some((w) => w.kind === kind && matches(w))))
-  }
-
-  /** Waits until `worker` alone has run a piece of each kind of work from `producer`. */
-  untilServed(worker: string, producer: string): Promise<void> {
-    return this.untilEveryKind(
-      `the ${worker} worker finishes work of the ${producer} producer`,
-      (work) => work.producer === producer && isFinished(work) && work.workers.every((name) => name === worker),
-    )
-  }
-
-  /** Replaces the processes of `from` one by one. The order gives each worker a time alone with both producers. */
-  async deploy(from: Deployment, name: string, dist: string): Promise<Deployment> {
-    const isHandedOver = (work: Work) => work.isHeld && work.producer === from.name
-    from.producer.send('hold')
-    await this.untilEveryKind(`the ${from.name} worker holds work`, (work) => isHandedOver(work) && work.hasReachedHold)
-
-    const producer = await this.start('producer', name, dist)
-    await this.untilServed(from.name, name)
-
-    const worker = await this.start('worker', name, dist)
-    await this.until('both workers share a piece of work', (all) =>
-      all.some(({ workers }) => workers.includes(from.name) && workers.includes(name)) ? [] : ['shared work'],
-    )
-
-    await this.stop(from.worker)
-    producer.send('resume')
-    await this.untilEveryKind(`the ${name} worker finishes held work`, (work) => isHandedOver(work) && isFinished(work))
-    for (const { id, kind, workers } of readWork(this.ledger).filter(isHandedOver)) {
-      if (kind === 'burst') continue
-      const lastBeforeHandover = PARTS[kind].indexOf(BLOCKING_PARTS[kind][0] ?? 'first')
-      expect(workers, id).toEqual(PARTS[kind].map((_, index) => (index <= lastBeforeHandover ? from.name : name)))
-    }
-    await this.untilServed(name, from.name)
-
-    await this.stop(from.producer)
-    return { name, worker, producer }
-  }
+async function open(dist: string, url: string, namespace = 'default') {
+  const build: typeof holdfast = await import(join(dist, 'src/index.js'))
+  const hf = await build.connect(url, { namespace, logger: silent })
+  onTestFinished(() => hf.close())
+  return { build, hf }
 }
 
 describe(`release ${PREVIOUS.version} and the current build`, () => {
-  let folder: ServerFolder
-  let previousDist: string
+  const previousDist = useRelease(PREVIOUS.version)
+  const bothOrders = () => [[previousDist(), CURRENT_DIST] as const, [CURRENT_DIST, previousDist()] as const]
 
-  beforeAll(async () => {
-    folder = await ServerFolder.make('release')
-    previousDist = await buildRelease(PREVIOUS.commit)
-  }, BUILD_MS)
-  afterAll(() => folder.remove())
+  describeSideBySide(previousDist)
 
-  test("a rollback replays an agent's tools, and asks again for a discarded answer", async () => {
-    const url = `sqlite:${join(folder.path, 'agent.db')}`
-    const work = async (dist: string) => {
-      const build: typeof current = await import(join(dist, 'src/index.js'))
-      const adapter = await import(join(dist, 'src/ai/ai.js'))
-      const hf = await build.connect(url, { logger: silent })
-      onTestFinished(() => hf.close())
-      const agent = build.defineJob('agent', { retry: build.retry.fixed(2, '1h') })
-      const { id } = await hf.enqueue(agent, null, { idempotencyKey: 'one' })
-      const worker = await hf.worker({ handlers: [build.handle(agent, (input, ctx) => runAgent(input, ctx, adapter))] })
-      return { hf, id, worker }
+  test('a chat continues with the route of one build and the worker of the other', () =>
+    mixedChat(previousDist(), CURRENT_DIST, `sqlite:${join(folder, 'chat.db')}`))
+
+  test.each(Object.entries(CHAOS_STORES))('share events and named limits on %s', async (_, openStore) => {
+    const store = await openStore()
+    onTestFinished(() => store.stop())
+    async function openApp(dist: string, namespace: string) {
+      const { build, hf } = await open(dist, store.url, namespace)
+      const app = eventApp({ ...build, ...(await import(join(dist, 'src/ai/ai.js'))) }, [], false)
+      return { ...app, hf, work: () => hf.runUntilEmpty({ handlers: app.handlers, queues: ['default'] }) }
     }
-    const first = await work(CURRENT_DIST)
-    await expect.poll(async () => (await first.hf.get(first.id))?.lastFailure, { timeout: START_MS }).toBeTruthy()
-    await first.worker.stop()
-    const { hf, id } = await work(previousDist)
-    await hf.retryNow(id)
-    expect(await hf.result(id)).toEqual({ output: { attempt: 2 }, cart: ['a in 1', 'b in 1'] })
-  })
-
-  test('a signal reaches a replay that the previous release has not recorded', async () => {
-    const url = `sqlite:${join(folder.path, 'signal.db')}`
-    const previous: typeof current = await import(join(previousDist, 'src/index.js'))
-    const old = await previous.connect(url, { logger: silent })
-    onTestFinished(() => old.close())
-    const { id } = await old.enqueue('order', null)
-    const handler = previous.handle(previous.defineJob('order'), (_, ctx) => {
-      if (ctx.jobId === id) throw new previous.PermanentError('down')
-      return ctx.waitFor('paid', { timeout: '1h' })
-    })
-    await old.runUntilEmpty({ handlers: [handler] })
-    await old.replay(id, { once: true })
-    await old.runUntilEmpty({ handlers: [handler] })
-    const hf = await current.connect(url, { logger: silent })
-    onTestFinished(() => hf.close())
-    expect(await hf.signal(id, 'paid')).toBe('delivered')
-  })
-
-  test('a rollback continues live output, and a wait that has lost a race', async () => {
-    const url = `sqlite:${join(folder.path, 'race.db')}`
-    const open = async (build: typeof current) => {
-      const hf = await build.connect(url, { logger: silent })
-      onTestFinished(() => hf.close())
-      const handler = build.handle(build.defineJob('order'), async (_, ctx) => {
-        ctx.emit('asked')
-        const payment = ctx.waitFor('paid', { timeout: '1h' })
-        await Promise.race([payment, ctx.sleep('reminder', 1)])
-        await ctx.waitFor('approved', { timeout: '1h' })
-        ctx.emit(await payment)
-      })
-      return { hf, work: () => hf.runUntilEmpty({ handlers: [handler] }) }
-    }
-    const upgraded = await open(current)
-    const job = await upgraded.hf.enqueue('order', null)
-    await upgraded.work()
-    expect(await upgraded.hf.steps(job.id)).toContainEqual(expect.objectContaining({ name: 'paid', outcome: 'lost' }))
-
-    const rolledBack = await open(await import(join(previousDist, 'src/index.js')))
-    for (const signal of ['approved', 'paid']) {
-      await rolledBack.hf.signal(job.id, signal, signal)
-      await rolledBack.work()
-    }
-    const values: unknown[] = []
-    for await (const value of rolledBack.hf.watch(job.id)) values.push(value)
-    expect(values).toMatchObject([
-      { attempt: 1, value: 'asked' },
-      { attempt: 1, value: 'paid' },
-    ])
-  })
-
-  test('each build continues a job whose blobs the other has written', async () => {
-    const [url, blobs] = [`sqlite:${join(folder.path, 'blobs.db')}`, join(folder.path, 'blobs')]
-    const effects: string[] = []
-    const open = async (dist: string) => {
-      const build = await importBuild((path: string) => import(join(dist, 'src', path)))
-      const [plain, hf] = await connectBoth(build, url, blobs, { logger: silent })
-      onTestFinished(() => hf.close().then(() => plain.close()))
-      return { hf, work: () => hf.runUntilEmpty({ handlers: blobApp(build, effects).handlers, queues: ['default'] }) }
-    }
-    const builds = [await open(previousDist), await open(CURRENT_DIST)] as const
-    for (const [first, second] of [builds, [builds[1], builds[0]] as const]) {
-      const { id } = await first.hf.enqueue('edit', large('input'))
+    for (const [round, [firstDist, secondDist]] of bothOrders().entries()) {
+      const [first, second] = [await openApp(firstDist, `round${round}`), await openApp(secondDist, `round${round}`)]
+      await first.hf.take(first.api, { cost: 3 })
+      await first.hf.sendEvent(first.paid, 'early', 1)
+      const jobs = [await first.hf.enqueue('order', 'late')]
+      const call = await first.hf.enqueue('call', 'waiter')
       await first.work()
-      for (const name of ['note', 'go']) await first.hf.signal(id, name, large(name))
+
+      await second.hf.sendEvent(second.paid, 'late', 2)
+      jobs.push(await second.hf.enqueue('order', 'early'))
+      await second.hf.retryNow(call.id)
       await second.work()
-      expect(await first.hf.result(id)).toEqual(['input', 'draft', 'note'].map(large))
+      expect(await Promise.all(jobs.map((job) => job.result({ timeout: 0 })))).toEqual([2, 1])
+      expect(await second.hf.get(call.id)).toMatchObject({ state: 'scheduled' })
+      expect(await second.hf.limitUsage(second.api)).toMatchObject({ waiting: 1, windows: [{ used: 3 }] })
     }
-    expect(effects).toEqual(['draft', 'draft'])
   })
 
-  test('a chat continues with the route of one build and the worker of the other', { timeout: DEPLOYS_MS }, () =>
-    mixedChat(previousDist, CURRENT_DIST, `sqlite:${join(folder.path, 'mixed-chat.db')}`),
-  )
-
-  previousPageSuite(() => previousDist)
-
-  test('a new Redis namespace admits the previous release until its archive is used', { timeout: DEPLOYS_MS }, () =>
-    archiveOfNewNamespace(previousDist, CURRENT_DIST),
-  )
-
-  test(
-    'a Redis namespace that a move has closed takes no work from the previous release',
-    { timeout: DEPLOYS_MS },
-    () => closedRedis(previousDist),
-  )
-
-  test('a Redis store gets its archive under load, and goes back with every job', { timeout: DEPLOYS_MS }, () =>
-    archiveRoundTrip(previousDist, CURRENT_DIST, join(folder.path, 'archive-blobs')),
-  )
-
-  test.each(Object.entries(CHAOS_STORES))(
-    'run all work once and in order during a deploy and a rollback on %s',
-    { timeout: DEPLOYS_MS },
-    async (storeName, openStore) => {
-      const store = await openStore()
-      const ledger = join(folder.path, `${storeName}-ledger`)
-      writeFileSync(ledger, '')
-      const kinds = (Object.keys(PARTS) as Kind[]).filter((kind) => kind !== 'transaction' || storeName !== 'redis')
-      const fleet = new Fleet(store, ledger, kinds)
-      onTestFinished(async () => {
-        await fleet.kill()
-        await store.stop()
-      })
-
-      // The previous release creates the store.
-      const previous = {
-        name: 'previous',
-        worker: await fleet.start('worker', 'previous', previousDist),
-        producer: await fleet.start('producer', 'previous', previousDist),
+  test('each build reads, extends and restores the Redis archive of the other', async () => {
+    const server = await RedisServer.start()
+    onTestFinished(() => server.stop())
+    for (const dists of bothOrders()) {
+      await server.command('FLUSHALL')
+      const saved = new Map<string, unknown>()
+      const clients: holdfast.Holdfast[] = []
+      for (const dist of dists) {
+        const { build, hf } = await open(dist, server.url)
+        const inputs = Array.from({ length: 10 }, (_, index) => `${dist} ${index}`.padEnd(200_000))
+        const jobs = await hf.enqueueMany(inputs.map((input) => ({ job: 'every-value', input })))
+        await hf.runUntilEmpty({ handlers: [everyValue(build)] })
+        for (const { id } of jobs) saved.set(id, await readEverything(hf, id))
+        await hf.maintain()
+        clients.push(hf)
       }
-      const upgraded = await fleet.deploy(previous, 'upgraded', CURRENT_DIST)
-      const rolledBack = await fleet.deploy(upgraded, 'rolled-back', previousDist)
-
-      await fleet.stop(rolledBack.producer)
-      await fleet.until('all work finishes', (all) => all.filter((work) => !isFinished(work)).map(({ id }) => id))
-      const hf = await current.connect(store.url, { namespace: NAMESPACE, logger: silent })
-      try {
-        await pollFor('all jobs complete', async () => {
-          const { counts, total } = await hf.stats()
-          if (counts.completed === total) return true
-          throw new Error(JSON.stringify(counts))
-        })
-      } finally {
-        await hf.close()
+      async function expectEveryJob(): Promise<void> {
+        for (const hf of clients)
+          for (const [id, values] of saved) expect(await readEverything(hf, id)).toMatchObject(values as object)
       }
-      await fleet.stop(rolledBack.worker)
-
-      expect(readWork(ledger).filter((work) => !hasRunOnceInOrder(work))).toEqual([])
-      expect(fleet.errors).toBe('')
-      expect(await store.miscounts(NAMESPACE)).toEqual([])
-    },
-  )
+      await expectEveryJob()
+      const command = [join(dists[0], 'src/cli/main.js'), 'archive', 'off', '--json', '--url', server.url]
+      const { stdout } = await promisify(execFile)(process.execPath, command)
+      expect(JSON.parse(stdout).moved).toBeGreaterThan(10)
+      await expectEveryJob()
+      expect(await miscounts(server)).toEqual([])
+      await Promise.all(clients.map((hf) => hf.close()))
+    }
+  })
 })

@@ -1,7 +1,6 @@
 /** Programs written for earlier releases still compile and run, and no public name has been removed. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import Database from 'better-sqlite3'
 import * as holdfast from 'holdfast'
 import { expect, test } from 'vitest'
@@ -9,9 +8,10 @@ import { runInProcess, temporaryFolder } from '../support/cli.ts'
 import { runProgram as runSecondProgram } from './a62bca5/program.ts'
 import { runProgram } from './c943da8/program.ts'
 import { publicNames } from './names.mjs'
+import { RELEASES } from './releases.mjs'
+import { CURRENT_DIST } from './use-release.ts'
 
 const folder = temporaryFolder()
-const DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))
 
 test('the program of c943da8 runs as it did', async () => {
   const path = join(folder, 'program.db')
@@ -68,17 +68,19 @@ test('the program of a62bca5 runs as it did', async () => {
   })
 })
 
+test('every folder of fixtures belongs to a listed release', () => {
+  const entries = readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
+  const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
+  expect(folders.toSorted()).toEqual(RELEASES.map(({ commit }) => commit).toSorted())
+})
+
 test('every public name of a release still exists', async () => {
   const now = await publicNames({
     exported: holdfast,
-    declarations: readFileSync(join(DIST, 'src/index.d.ts'), 'utf8'),
+    declarations: readFileSync(join(CURRENT_DIST, 'src/index.d.ts'), 'utf8'),
     help: async (...words) => (await runInProcess(['help', ...words, '--json'])).stdout,
   })
-  const releases = readdirSync(new URL('.', import.meta.url), { withFileTypes: true }).filter((each) =>
-    each.isDirectory(),
-  )
-  expect(releases.length).toBeGreaterThan(0)
-  for (const { name } of releases) {
+  for (const { commit: name } of RELEASES) {
     const saved = JSON.parse(readFileSync(new URL(`./${name}/names.json`, import.meta.url), 'utf8')) as typeof now
     for (const [kind, names] of Object.entries(saved))
       expect(Reflect.get(now, kind), `${kind} of ${name}`).toEqual(expect.arrayContaining(names))

@@ -1,5 +1,5 @@
 /**
- * Builds the releases before the previous one, and runs each on one store together with the current build. SQL stores
+ * Builds the releases before 0.7.0, and runs each on one store together with the current build. SQL stores
  * have a breaking migration, which must stop such a release without harm. On Redis, its jobs must resume after it has
  * stopped. Redis cannot lock out a process, so a 0.6.1 process that is left running must not lose jobs either.
  */
@@ -12,21 +12,19 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { readLedger, violations } from '../chaos/ledgers/ledger.ts'
 import type { ChaosStore } from '../chaos/processes.suite.ts'
 import { CHAOS_STORES } from '../chaos/stores.ts'
-import { Child, START_MS } from '../support/child.ts'
-import { gate } from '../support/event.ts'
-import { pollFor } from '../support/poll.ts'
+import { Child } from '../support/child.ts'
+import { gate, retryUntil } from '../support/event.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
 import { silent } from '../support/silent.ts'
-import { BUILD_MS, buildRelease } from './build.ts'
 import { openDatabase } from './crash-app.mjs'
+import { useRelease } from './use-release.ts'
 import { workflowHandlers } from './workflow-app.mjs'
 
 /** `rejection` matches the errors of a running process after a breaking migration. */
 const RELEASES = [
-  { version: '0.2.0', commit: 'a62bca5', rejection: /does not exist|no such|no column|database/ },
-  { version: '0.6.1', commit: '81c5d734', rejection: /does not exist|no such|no column|later release/ },
+  { version: '0.2.0', rejection: /does not exist|no such|no column|database/ },
+  { version: '0.6.1', rejection: /does not exist|no such|no column|later release/ },
 ]
-const DEPLOY_MS = 120_000
 const NAMESPACE = 'deploy'
 const WORKER = { lease: 2_000, reap: 200, poll: 100, concurrency: 2, workMs: 20 }
 const PRODUCTION = { from: 0, to: 1_000_000, batch: 5, everyMs: 100 }
@@ -72,14 +70,13 @@ const allRows = (url: string): Promise<unknown> =>
       .map((name) => connection.prepare(`SELECT * FROM ${name}`).all())
   })
 
-describe.each(RELEASES)('release $version and the current build', ({ version, commit, rejection }) => {
+describe.each(RELEASES)('release $version and the current build', ({ version, rejection }) => {
   let folder: ServerFolder
-  let oldDist: string
+  const oldDist = useRelease(version)
 
   beforeAll(async () => {
     folder = await ServerFolder.make('release')
-    oldDist = await buildRelease(commit)
-  }, BUILD_MS)
+  })
   afterAll(() => folder.remove())
 
   describe.each(Object.entries(CHAOS_STORES))('on %s', (store, openStore) => {
@@ -101,7 +98,7 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
     /** An earlier release rejects URL parameters that were added after it. */
     const oldUrl = (): string => chaosStore.url.replace(/\?.*/, '')
 
-    const importOld = (): Promise<typeof current> => import(join(oldDist, 'src/index.js'))
+    const importOld = (): Promise<typeof current> => import(join(oldDist(), 'src/index.js'))
 
     async function connect(build: typeof current, options: current.ConnectOptions = {}): Promise<current.Holdfast> {
       const hf = await build.connect(build === current ? chaosStore.url : oldUrl(), {
@@ -114,15 +111,13 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
     }
 
     if (store !== 'redis') {
-      test('connect() leaves the store to a running old worker, and migrates it once that worker was killed', {
-        timeout: DEPLOY_MS,
-      }, async () => {
+      test('connect() leaves the store to a running old worker, and migrates it once that worker was killed', async () => {
         const args = [oldUrl(), NAMESPACE, join(folder.path, `${store}-ledger`), JSON.stringify(WORKER)]
-        const worker = new Child('crew.mjs', args, { HOLDFAST_DIST: oldDist })
+        const worker = new Child('crew.mjs', args, { HOLDFAST_DIST: oldDist() })
         children.push(worker)
-        await worker.line('ready', START_MS)
+        await worker.line('ready')
         const old = await connect(await importOld())
-        await pollFor('a heartbeat', async () => (await old.workers())[0])
+        await retryUntil(async () => (await old.workers())[0], 'a heartbeat')
         await expect(connect(current)).rejects.toMatchObject({
           code: 'UNSUPPORTED',
           message: expect.stringContaining('of an earlier release is still running'),
@@ -144,12 +139,10 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
         return producer
       }
 
-      test('connect() and migrate() leave the store to an idle old producer, and processes can migrate it together', {
-        timeout: DEPLOY_MS,
-      }, async () => {
+      test('connect() and migrate() leave the store to an idle old producer, and processes can migrate it together', async () => {
         const url = store === 'postgres' ? `${oldUrl()}?application_name=api` : oldUrl()
-        const producer = startProducer(url, 'old', { HOLDFAST_DIST: oldDist })
-        await producer.line('ready', START_MS)
+        const producer = startProducer(url, 'old', { HOLDFAST_DIST: oldDist() })
+        await producer.line('ready')
         const refusal = {
           code: 'UNSUPPORTED',
           message: expect.stringMatching(/may be a worker or producer of an earlier release.*migrate --force/),
@@ -163,7 +156,7 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
         expect((await current.migrate(chaosStore.url, { dryRun: true })).migrations).not.toEqual([])
 
         await producer.kill()
-        await Promise.all(['a', 'b', 'c'].map((name) => startProducer(chaosStore.url, name).line('ready', START_MS)))
+        await Promise.all(['a', 'b', 'c'].map((name) => startProducer(chaosStore.url, name).line('ready')))
         expect((await current.migrate(chaosStore.url, { dryRun: true })).migrations).toEqual([])
       })
 
@@ -189,9 +182,7 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
         expect((await current.migrate(chaosStore.url, { dryRun: true })).migrations).toEqual([])
       })
 
-      test('after a forced migration, an old process fails and changes nothing, and its jobs resume', {
-        timeout: DEPLOY_MS,
-      }, async () => {
+      test('after a forced migration, an old process fails and changes nothing, and its jobs resume', async () => {
         const oldBuild = await importOld()
         const old = await connect(oldBuild, { feed: { changes: 'all' } })
         const effects: string[] = []
@@ -250,23 +241,23 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
     })
     if (version === '0.2.0') return
 
-    test("run each other's jobs during a rolling deploy, and lose none", { timeout: DEPLOY_MS }, async () => {
+    test("run each other's jobs during a rolling deploy, and lose none", async () => {
       const ledger = join(folder.path, `${store}-ledger`)
       writeFileSync(ledger, '')
       const start = async (build: 'old' | 'new', script: string, ...args: string[]): Promise<Child> => {
-        const env = build === 'old' ? { HOLDFAST_DIST: oldDist } : {}
+        const env = build === 'old' ? { HOLDFAST_DIST: oldDist() } : {}
         const child = new Child(script, [build === 'old' ? oldUrl() : chaosStore.url, NAMESPACE, ledger, ...args], env)
         children.push(child)
-        await child.line('ready', START_MS)
+        await child.line('ready')
         return child
       }
       const startWorker = (build: 'old' | 'new') => start(build, 'crew.mjs', JSON.stringify(WORKER))
       const startProducer = (build: 'old' | 'new') => start(build, 'producer.mjs', build, JSON.stringify(PRODUCTION))
       const untilServed = (worker: Child, producer: 'old' | 'new') =>
-        pollFor(`a finished job of the ${producer} producer`, async () => {
-          if (producersServedBy(worker, ledger).includes(producer)) return true
-          throw new Error(children.map(({ errors }) => errors).join(''))
-        })
+        retryUntil((see) => {
+          see(children.map(({ errors }) => errors).join(''))
+          return producersServedBy(worker, ledger).includes(producer)
+        }, `a finished job of the ${producer} producer`)
 
       // The old release creates the store, and the first new process migrates it under load.
       const oldWorker = await startWorker('old')
@@ -287,10 +278,10 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
       for (const producer of producers) producer.send('stop')
       for (const producer of producers) await producer.line('done')
       const hf = await connect(current)
-      await pollFor('all jobs have completed', async () => {
+      await retryUntil(async (see) => {
         const { counts, total } = await hf.stats()
-        return counts.completed === total || undefined
-      })
+        return see(counts).completed === total
+      }, 'all jobs have completed')
       expect(await violations(hf, readLedger(ledger), WORKER.lease)).toEqual([])
       expect(await chaosStore.miscounts(NAMESPACE)).toEqual([])
     })
@@ -317,8 +308,8 @@ describe.each(RELEASES)('release $version and the current build', ({ version, co
       ] as const) {
         for (const name of names) await hf.enqueue('task', name, { concurrencyKey: name.charAt(0) })
         const worker = await (await connect(build)).worker(optionsFor(build))
-        await pollFor('parked jobs', async () => (await hf.policy('default')).parked === parked || undefined)
-        await pollFor('a started job', async () => started[stopping.length])
+        await retryUntil(async () => (await hf.policy('default')).parked === parked, 'parked jobs')
+        await retryUntil(async () => started[stopping.length], 'a started job')
         stopping.push(worker.stop())
       }
       expect(started).toEqual(['a1', 'b1'])

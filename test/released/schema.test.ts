@@ -9,9 +9,10 @@ import { lastVersion } from '#dist/src/backends/sql/migration.js'
 import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
 import { freshPath } from '../sqlite/support.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
+import { RELEASES } from './releases.mjs'
 import { pathOf, postgresSchemaOf } from './store.ts'
 
-const RELEASES = ['c943da8', 'a62bca5', '81c5d734', '20ce977d', 'ebc863e0']
+const COMMITS = RELEASES.map(({ commit }) => commit)
 
 async function expectTooOld(url: string): Promise<void> {
   for (const open of [() => connect(url), () => migrate(url), () => migrate(url, { dryRun: true })])
@@ -54,7 +55,7 @@ describe('SQLite', () => {
     return path
   }
 
-  test.each(RELEASES)('a new store and an upgraded store of %s have the same schema', async (release) => {
+  test.each(COMMITS)('a new store and an upgraded store of %s have the same schema', async (release) => {
     const [upgraded, upgradedByHand] = [storeOf(release), storeOf(release)]
     const { sql } = await migrate(`sqlite:${upgradedByHand}`, { dryRun: true })
     new Database(upgradedByHand).exec(sql ?? '').close()
@@ -93,16 +94,19 @@ describe('PostgreSQL', () => {
     SELECT concat_ws(' ', version, name, checksum, breaking) FROM holdfast.migration
     ORDER BY 1`
   let server: PostgresServer
+  let newCatalog: unknown
   beforeAll(async () => {
     server = await PostgresServer.start()
+    await migrate(server.url)
+    newCatalog = await server.query(CATALOG)
   })
   afterAll(() => server.stop())
 
-  /** Creates a database, with an empty store if a release is given. */
-  async function storeOf(release?: string) {
+  /** Creates a database with an empty store of the release. */
+  async function storeOf(release: string) {
     const database = await server.createDatabase()
     const url = server.urlOf({ database })
-    if (release !== undefined) await server.query(postgresSchemaOf(release), [], { database })
+    await server.query(postgresSchemaOf(release), [], { database })
     return { url, query: (text: string) => server.query(text, [], { database }) }
   }
 
@@ -112,14 +116,12 @@ describe('PostgreSQL', () => {
     await expectTooOld(url)
   })
 
-  test.each(RELEASES)('a new store and an upgraded store of %s have the same schema', async (release) => {
-    const [created, upgraded, upgradedByHand] = [await storeOf(), await storeOf(release), await storeOf(release)]
-    await migrate(created.url)
+  test.each(COMMITS)('a new store and an upgraded store of %s have the same schema', async (release) => {
+    const [upgraded, upgradedByHand] = [await storeOf(release), await storeOf(release)]
     await migrate(upgraded.url)
     await upgradedByHand.query((await migrate(upgradedByHand.url, { dryRun: true })).sql ?? '')
-    const expected = await created.query(CATALOG)
-    expect(await upgraded.query(CATALOG)).toEqual(expected)
-    expect(await upgradedByHand.query(CATALOG)).toEqual(expected)
+    expect(await upgraded.query(CATALOG)).toEqual(newCatalog)
+    expect(await upgradedByHand.query(CATALOG)).toEqual(newCatalog)
   })
 
   test("an upgrade keeps users' grants, revocations and views, and rewrites no table or index", async () => {

@@ -1,27 +1,19 @@
 /** Runs release 0.7.0, which has batch leases but neither blobs nor encrypted errors, next to the current build. */
 import { join } from 'node:path'
 import * as current from 'holdfast'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { CHAOS_STORES } from '../chaos/stores.ts'
 import { BlobFolder, large } from '../conformance/blobs/blob-folder.ts'
 import { keyed } from '../conformance/codec/workload.ts'
-import { pollFor } from '../support/poll.ts'
-import { ServerFolder } from '../support/servers/server-process.ts'
+import { retryUntil } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { describeBatchLeases } from './batch-lease.suite.ts'
-import { BUILD_MS, buildRelease } from './build.ts'
+import { useRelease } from './use-release.ts'
 
 describe('release 0.7.0 and the current build', () => {
-  let folder: ServerFolder
-  let previousDist: string
+  const previousDist = useRelease('0.7.0')
 
-  beforeAll(async () => {
-    folder = await ServerFolder.make('release')
-    previousDist = await buildRelease('20ce977d')
-  }, BUILD_MS)
-  afterAll(() => folder.remove())
-
-  describeBatchLeases(() => previousDist)
+  describeBatchLeases(previousDist)
 
   test.each(Object.entries(CHAOS_STORES))('a rollback continues a job with encrypted errors on %s', async (_, open) => {
     const store = await open()
@@ -41,7 +33,7 @@ describe('release 0.7.0 and the current build', () => {
     const { id } = await upgraded.hf.enqueue('order', null)
     await upgraded.work()
 
-    const { hf, work } = await connect(await import(join(previousDist, 'src/index.js')))
+    const { hf, work } = await connect(await import(join(previousDist(), 'src/index.js')))
     const lastFailure = { code: 'DECLINED', message: '[encrypted]' }
     expect((await hf.list({ state: 'dlq' })).jobs).toMatchObject([{ id, dlqCode: 'DECLINED', lastFailure }])
     expect(await hf.logs(id)).toMatchObject([{ level: 'error', msg: '[encrypted]' }])
@@ -70,7 +62,7 @@ describe('release 0.7.0 and the current build', () => {
     const { hf, work } = await open(current)
     const jobs = [await hf.enqueue('order', large('a')), await hf.enqueue('order', null)] as const
     await hf.signal(jobs[1].id, 'go', large('a'))
-    await (await open(await import(join(previousDist, 'src/index.js')))).work()
+    await (await open(await import(join(previousDist(), 'src/index.js')))).work()
     expect(seen).toEqual([])
     for (const { id } of jobs) await hf.retryNow(id)
     await work()
@@ -80,13 +72,13 @@ describe('release 0.7.0 and the current build', () => {
   test.each(Object.entries(CHAOS_STORES))('errors stay readable for a live earlier worker on %s', async (_, open) => {
     const store = await open()
     onTestFinished(() => store.stop())
-    const previous: typeof current = await import(join(previousDist, 'src/index.js'))
+    const previous: typeof current = await import(join(previousDist(), 'src/index.js'))
     const old = await previous.connect(store.url, { ...keyed(1), logger: silent })
     onTestFinished(() => old.close())
     await old.worker({ handlers: [previous.handle(previous.defineJob('other'), () => null)], queues: ['other'] })
     const hf = await current.connect(store.url, { ...keyed(1), logger: silent })
     onTestFinished(() => hf.close())
-    await pollFor('the earlier worker has registered', async () => (await hf.workers())[0])
+    await retryUntil(async () => (await hf.workers())[0], 'the earlier worker has registered')
 
     const { id } = await hf.enqueue('order', null)
     const decline = () => Promise.reject(new current.PermanentError('declined'))

@@ -1,5 +1,5 @@
 /** Restores the stores of earlier releases on test servers and files, and inspects them directly. */
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +11,6 @@ import { recount } from '../redis/recount/recount.ts'
 import { miscounts as sqliteMiscounts } from '../sqlite/dump.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
-import { fromTagged } from './tagged.mjs'
 
 export interface ReleasedStore {
   readonly url: string
@@ -106,18 +105,22 @@ export async function redisMiscounts(
   const dumper = new Dumper(server.port)
   const found = await Promise.all(namespaces.map(async (name) => recount(await dumper.dump(name), name)))
   dumper.close()
-  return found.flat()
+  // The recount does not check named limits, which no job refers to.
+  return found.flat().filter((fault) => !/^unknown key hf:\{\w+\}:named_limit/.test(fault))
 }
 
 async function openRedis(release: string): Promise<ReleasedStore> {
   const server = await RedisServer.start()
   const client = new Redis(server.port, '127.0.0.1')
   const commands = readFileSync(pathOf(release, 'redis-commands.jsonl'), 'utf8').trim().split('\n')
-  for (const line of commands) {
-    const [name = '', ...args] = JSON.parse(line) as readonly string[]
-    await client.call(name, ...args.map((arg) => Buffer.from(arg, 'latin1')))
-  }
-  const versions = (): Promise<(string | null)[]> => client.mget(NAMESPACES.map((name) => `hf:{${name}}:keyspace`))
+  await Promise.all(
+    commands.map((line) => {
+      const [name = '', ...args] = JSON.parse(line) as readonly string[]
+      return client.call(name, ...args.map((arg) => Buffer.from(arg, 'latin1')))
+    }),
+  )
+  const versions = (): Promise<(string | null)[]> =>
+    client.mget(NAMESPACES.flatMap((name) => [`hf:{${name}}:keyspace`, `hf:{${name}}:keyspace:provisional`]))
   const before = await versions()
   return {
     url: server.url,
@@ -134,36 +137,3 @@ async function openRedis(release: string): Promise<ReleasedStore> {
 }
 
 export const STORES = { sqlite: openSqlite, postgres: openPostgres, redis: openRedis } as const
-
-/** The stores through which `holdfast move` takes the data before the checks continue. */
-export type Route = readonly (keyof typeof STORES | 'cluster')[]
-
-interface Case {
-  readonly release: string
-  readonly name: keyof typeof STORES
-  readonly route: Route
-  readonly place: string
-}
-
-/** The release whose stores have every scene. `HOLDFAST_MOVE_RELEASE` selects another. */
-const MOVED_RELEASE = process.env.HOLDFAST_MOVE_RELEASE ?? 'ebc863e0'
-/** Each kind of store is the start of one route and the end of one. */
-const ROUTES = { sqlite: ['postgres', 'redis', 'cluster', 'sqlite'], postgres: ['redis'], redis: ['postgres'] } as const
-
-export const CASES: readonly Case[] = readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
-  .flatMap(({ name: release }) =>
-    (['sqlite', 'postgres', 'redis'] as const).flatMap((name): Case[] => {
-      const inPlace = { release, name, route: [], place: 'in place' }
-      const route = ROUTES[name]
-      return release === MOVED_RELEASE ? [inPlace, { ...inPlace, route, place: `moved to ${route.at(-1)}` }] : [inPlace]
-    }),
-  )
-
-/** Lists the stores that contain a scene, each with the records that its release read back. */
-export function storesWith<Saved>(scene: string): (Case & { saved: Saved })[] {
-  return CASES.flatMap((each) => {
-    const path = pathOf(each.release, `${each.name}-${scene}.jsonl`)
-    return existsSync(path) ? [{ ...each, saved: fromTagged(readFileSync(path, 'utf8')) as Saved }] : []
-  })
-}

@@ -27,6 +27,8 @@ const hasFeatures = './encryption' in entryPoints
 const hasEntities = './xstate' in entryPoints
 /** Everything that `blob-scene.mjs` uses arrived in the same release as blobs. */
 const hasBlobs = './blobs' in entryPoints
+/** Everything that `event-scene.mjs` uses arrived in the same release as events. */
+const hasEvents = 'defineEvent' in (await import(pathToFileURL(resolve(build, 'dist/src/index.js')).href))
 const NODE_OPTIONS = `--import=${new URL('fixed-hostname.mjs', import.meta.url)}`
 
 const load = async (path) => (await runnerImport(join(here, '../support', path), { logLevel: 'error' })).module
@@ -52,6 +54,7 @@ function fill(store, url, env) {
   save(`${store}-entities.jsonl`, run('entity-scene.mjs', url, env))
   save(`${store}-attempts.jsonl`, run('attempt-scene.mjs', url, env))
   if (hasBlobs) save(`${store}-blobs.jsonl`, run('blob-scene.mjs', url, env))
+  if (hasEvents) save(`${store}-events.jsonl`, run('event-scene.mjs', url, env))
 }
 
 function writeSqlite(env) {
@@ -100,12 +103,13 @@ async function writeRedis(clock) {
   const client = new Redis(server.port, '127.0.0.1', { protocol: 2, replyMapping: 'legacy' })
   const commands = []
   for (const key of (await client.keys('*')).sort()) {
-    // Keys with a TTL would have expired by the time a test opens the store.
-    if ((await client.pttl(key)) === -1)
-      commands.push(...(await commandsOf(client, key)).map((each) => JSON.stringify(each)))
+    const expiresAt = await client.pexpiretime(key)
+    if (expiresAt === -1) commands.push(...(await commandsOf(client, key)))
+    // Other keys would have expired by the time a test opens the store.
+    else if (expiresAt > Date.now()) commands.push(await commandOf(client, key), ['PEXPIREAT', key, String(expiresAt)])
   }
   client.disconnect()
-  save('redis-commands.jsonl', `${commands.join('\n')}\n`)
+  save('redis-commands.jsonl', commands.map((each) => `${JSON.stringify(each)}\n`).join(''))
   await server.stop()
 }
 

@@ -1,32 +1,26 @@
 /** Workflows that an earlier release left unfinished read the same and run to completion. `workflow-scene.mjs` wrote them. */
 import * as holdfast from 'holdfast'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { silent } from '../support/silent.ts'
-import { MOVE_TIMEOUT_MS, moved } from './move.ts'
-import { type ReleasedStore, STORES, storesWith } from './store.ts'
+import { sceneSuite } from './fixture.ts'
+import type { ReleasedStore } from './store.ts'
 import { readWorkflows, workflowHandlers } from './workflow-app.mjs'
 
 type Name = 'waiting' | 'signalled' | 'sleeping' | 'dead' | 'join' | 'dead parent'
 
-const cases = storesWith<{ ids: Record<Name, string>; read: object }>('workflows')
-
-describe.each(cases)(
-  'workflows in the $name store of $release, $place',
-  ({ release, name, route, saved: { ids, read } }) => {
+export const describeWorkflows = sceneSuite<{ ids: Record<Name, string>; read: object }>(
+  'workflows',
+  (fixture, { ids, read }) => {
     const effects: string[] = []
     let store: ReleasedStore
     let hf: holdfast.Holdfast
 
     beforeAll(async () => {
-      store = await STORES[name](release)
-      store = await moved(store, route, 'workflows')
+      store = await fixture.move('workflows')
       const options = { namespace: 'workflows', keepCompleted: 'forever', keepCancelled: 'forever' } as const
       hf = await holdfast.connect(store.url, { ...options, logger: silent })
-    }, MOVE_TIMEOUT_MS)
-    afterAll(async () => {
-      await hf?.close()
-      await store?.close()
     })
+    afterAll(() => hf?.close())
 
     const work = () =>
       hf.runUntilEmpty({ handlers: workflowHandlers(holdfast, effects, false), lanes: ['default', 'held', 'ledger'] })

@@ -1,12 +1,13 @@
 /** The unfinished work that `feature-scene.mjs` stored through an earlier release reads the same and finishes. */
 import * as holdfast from 'holdfast'
 import { encryption } from 'holdfast/encryption'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { failureOf } from '../support/failure-of.ts'
 import { silent } from '../support/silent.ts'
 import { CLIENT_OPTIONS, featureHandlers, KEYRING, LONG, readFeatures } from './feature-app.mjs'
-import { byQueue, MOVE_TIMEOUT_MS, moved } from './move.ts'
-import { type ReleasedStore, STORES, storesWith } from './store.ts'
+import { sceneSuite } from './fixture.ts'
+import { byQueue } from './move.ts'
+import type { ReleasedStore } from './store.ts'
 
 type Name =
   | 'unique'
@@ -24,27 +25,21 @@ interface Read {
   readonly policies: readonly holdfast.QueuePolicy[]
 }
 
-const cases = storesWith<{ ids: Record<Name, string>; read: Read }>('features')
-
-describe.each(cases)(
-  'features in the $name store of $release, $place',
-  ({ release, name, route, saved: { ids, read } }) => {
+export const describeFeatures = sceneSuite<{ ids: Record<Name, string>; read: Read }>(
+  'features',
+  (fixture, { ids, read }) => {
     let effects: string[]
     let store: ReleasedStore
     let hf: holdfast.Holdfast
 
     beforeAll(async () => {
-      store = await STORES[name](release)
-      store = await moved(store, route, CLIENT_OPTIONS.namespace)
+      store = await fixture.move(CLIENT_OPTIONS.namespace)
       hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, codec: encryption(KEYRING), logger: silent })
-    }, MOVE_TIMEOUT_MS)
+    })
     beforeEach(() => {
       effects = []
     })
-    afterAll(async () => {
-      await hf?.close()
-      await store?.close()
-    })
+    afterAll(() => hf?.close())
 
     const work = (queue = 'default') =>
       hf.runUntilEmpty({ handlers: featureHandlers(holdfast, effects), queues: [queue], concurrency: 1 })
@@ -55,7 +50,7 @@ describe.each(cases)(
 
     test('jobs, policies and keys read the same as in that release', async () => {
       const comparable = (all: Read): Read =>
-        route.length === 0 ? all : { ...all, policies: byQueue(all.policies, (policy) => policy) }
+        fixture.route.length === 0 ? all : { ...all, policies: byQueue(all.policies, (policy) => policy) }
       expect(comparable(await readFeatures(hf, ids))).toMatchObject(comparable(read))
     })
 

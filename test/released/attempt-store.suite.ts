@@ -3,12 +3,12 @@ import { once } from 'node:events'
 import * as holdfast from 'holdfast'
 import * as agents from 'holdfast/ai'
 import { callbackHandler } from 'holdfast/callbacks'
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { failureOf } from '../support/failure-of.ts'
 import { silent } from '../support/silent.ts'
 import { attemptHandlers, CLIENT_OPTIONS, LOG_LINES, readAttempts } from './attempt-app.mjs'
-import { MOVE_TIMEOUT_MS, moved } from './move.ts'
-import { type ReleasedStore, STORES, storesWith } from './store.ts'
+import { sceneSuite } from './fixture.ts'
+import type { ReleasedStore } from './store.ts'
 
 type Name =
   | 'callback'
@@ -21,6 +21,12 @@ type Name =
   | 'timeout 0'
   | 'no timeout'
 
+interface Saved {
+  readonly ids: Record<Name, string>
+  readonly callbackUrl: string
+  readonly read: object
+}
+
 interface Chunk {
   readonly type: string
   readonly delta?: string
@@ -28,25 +34,20 @@ interface Chunk {
 }
 
 const { defineJob, handle, retry } = holdfast
-const cases = storesWith<{ ids: Record<Name, string>; callbackUrl: string; read: object }>('attempts')
 
-describe.each(cases)('attempts in the $name store of $release, $place', ({ release, name, route, saved }) => {
-  const { ids, callbackUrl, read } = saved
+export const describeAttempts = sceneSuite<Saved>('attempts', (fixture, { ids, callbackUrl, read }) => {
   let effects: string[]
   let store: ReleasedStore
   let hf: holdfast.Holdfast
 
   beforeAll(async () => {
-    store = await STORES[name](release)
+    store = fixture.source()
     hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
   })
   beforeEach(() => {
     effects = []
   })
-  afterAll(async () => {
-    await hf?.close()
-    await store?.close()
-  })
+  afterAll(() => hf?.close())
 
   const work = (queue: string) =>
     hf.runUntilEmpty({ handlers: attemptHandlers(holdfast, agents, effects, () => {}), queues: [queue] })
@@ -60,11 +61,11 @@ describe.each(cases)('attempts in the $name store of $release, $place', ({ relea
     expect(await hf.maintain()).toMatchObject({ reaped: 3 })
   })
 
-  if (route.length > 0)
-    test('the recovered store reads the same after the move', { timeout: MOVE_TIMEOUT_MS }, async () => {
+  if (fixture.route.length > 0)
+    test('the recovered store reads the same after the move', async () => {
       const before = await readAttempts(hf, ids)
       await hf.close()
-      store = await moved(store, route, CLIENT_OPTIONS.namespace)
+      store = await fixture.move(CLIENT_OPTIONS.namespace)
       hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
       expect(await readAttempts(hf, ids)).toStrictEqual(before)
     })

@@ -1,25 +1,21 @@
 /** The work that `crash-scene.mjs` interrupted in an earlier release reads the same, and finishes exactly once. */
 import * as holdfast from 'holdfast'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { silent } from '../support/silent.ts'
 import { BULK, BULK_COMPLETED, CLIENT_OPTIONS, crashHandlers, openDatabase, readJobs } from './crash-app.mjs'
-import { byQueue, MOVE_TIMEOUT_MS, moved } from './move.ts'
-import { type ReleasedStore, STORES, storesWith } from './store.ts'
+import { sceneSuite } from './fixture.ts'
+import { byQueue } from './move.ts'
+import type { ReleasedStore } from './store.ts'
 
-const cases = storesWith<{ job: holdfast.JobDetail }[]>('crash')
-
-describe.each(cases)('interrupted work in the $name store of $release, $place', ({ release, name, route, saved }) => {
+export const describeCrash = sceneSuite<{ job: holdfast.JobDetail }[]>('crash', (fixture, saved) => {
   let store: ReleasedStore
   let hf: holdfast.Holdfast
 
   beforeAll(async () => {
-    store = await STORES[name](release)
+    store = fixture.source()
     hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
   })
-  afterAll(async () => {
-    await hf?.close()
-    await store?.close()
-  })
+  afterAll(() => hf?.close())
 
   /** Runs the jobs of a queue, and returns their side effects. */
   async function work(queue: string, options: object = {}): Promise<unknown[]> {
@@ -37,12 +33,12 @@ describe.each(cases)('interrupted work in the $name store of $release, $place', 
     expect(await hf.maintain()).toMatchObject({ reaped: saved.filter(({ job }) => job.state === 'running').length })
   })
 
-  if (route.length > 0)
-    test('the recovered store reads the same after the move', { timeout: MOVE_TIMEOUT_MS }, async () => {
+  if (fixture.route.length > 0)
+    test('the recovered store reads the same after the move', async () => {
       const readSorted = async () => byQueue<{ job: holdfast.JobDetail }>(await readJobs(hf), ({ job }) => job)
       const before = await readSorted()
       await hf.close()
-      store = await moved(store, route, CLIENT_OPTIONS.namespace)
+      store = await fixture.move(CLIENT_OPTIONS.namespace)
       hf = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, logger: silent })
       expect(await readSorted()).toStrictEqual(before)
     })
@@ -74,7 +70,7 @@ describe.each(cases)('interrupted work in the $name store of $release, $place', 
       sqlite: ['from a step', 'from a transaction'],
       postgres: ['from SQL', 'from a step', 'from a transaction'],
     }
-    expect((await work('idle')).toSorted()).toEqual(expected[name])
+    expect((await work('idle')).toSorted()).toEqual(expected[fixture.name])
   })
 
   test('postponed jobs run, and a job without a handler waits for one', async () => {
@@ -83,7 +79,7 @@ describe.each(cases)('interrupted work in the $name store of $release, $place', 
     expect(await hf.runUntilEmpty({ handlers, queues: ['postponed'] })).toBe(1)
   })
 
-  if (name === 'postgres')
+  if (fixture.name === 'postgres')
     test('a unique key that was locked when its job finished is free', async () => {
       await hf.enqueue('quick', 'next owner', { queue: 'unique', unique: 'locked' })
       expect(await work('unique')).toEqual(['next owner'])
