@@ -4,13 +4,14 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const SEEDS_BY_DEFAULT = 30
-const MEMORY_SETUP = fileURLToPath(new URL('./memory-setup.ts', import.meta.url))
+const pathOf = (file) => fileURLToPath(new URL(file, import.meta.url))
 
 function settingsOf(project, hasAllSeeds) {
-  if (project === 'general') return {}
+  if (project === 'isolated') return {}
+  if (project === 'general') return { isolate: false, setupFiles: [pathOf('general-setup.ts')] }
   if (project === 'seeded') return hasAllSeeds ? {} : { env: { HOLDFAST_SEEDS: String(SEEDS_BY_DEFAULT) } }
   // The conformance harness cleans up after each test, so its files can share a process and its compiled code.
-  const setupFiles = project === 'memory' ? [MEMORY_SETUP] : []
+  const setupFiles = project === 'memory' ? [pathOf('memory-setup.ts')] : []
   return { env: { HOLDFAST_TEST_STORE: project }, isolate: false, setupFiles }
 }
 

@@ -21,10 +21,18 @@ const ALL_STORES_ONLY = [
   /^test\/(bundle|chaos|fleet|importer|media|move|operations|redis|s3|servers|simulation)\//,
   /^test\/(postgres|sqlite|transactional)\//,
   /^test\/package\/nest-example\./,
+  // These start a process for nearly every test. The default run keeps `commands`, `examples` and `programs`.
+  /^test\/cli\/(demo.*|entities|keys|large-values|steps|work.*)\./,
+  /^test\/pool\/(batches|dedicated-pools|models|module-reload|native-addon|node-flags|unawaited-calls)\./,
+  /^test\/adapters\/request-bodies\./,
+  // These measure memory or traffic, simulate a long load, or repeat other tests with another version of a package.
+  /^test\/(runtime\/(heap|named-limits|peers|retained-heap)|xstate\/(differential\/lateness|versions))\./,
 ]
 const OTHER_SERVICES = /^test\/support\/(chromium|servers\/postgres-server)\.ts$/
 /** These run hundreds of seeds, mostly on the memory store. The default run includes them with fewer seeds. */
 const MANY_SEEDS = /^test\/(applications\/applications|xstate\/differential\/differential)\.test\.ts$/
+/** Code that depends on the state of its process. Other files of the default run share processes, which saves CPU. */
+const PROCESS_STATE = /vi\.mock|useFakeTimers|'@opentelemetry|'prom-client|'node:v8|['`]memory:[\w$]/
 
 const TYPE_IMPORT = /^import type [^']*'[^']*'/gm
 const SCRIPT_PATH = /'([\w./-]+\.[cm]?[jt]s)'/g
@@ -77,6 +85,7 @@ export function selectTests(folder) {
       if (MANY_SEEDS.test(file)) return [{ file, project: 'seeded', isDefault: true }]
       const isLeftOut =
         ALL_STORES_ONLY.some((pattern) => pattern.test(file)) || used.some((each) => OTHER_SERVICES.test(each))
-      return [{ file, project: 'general', isDefault: !isLeftOut }]
+      const isIsolated = isLeftOut || used.some((each) => PROCESS_STATE.test(scripts.get(each)))
+      return [{ file, project: isIsolated ? 'isolated' : 'general', isDefault: !isLeftOut }]
     })
 }
