@@ -254,9 +254,7 @@ describe('conventions', () => {
     ]
     // These loops inject faults or block the event loop for a set time. They wait for nothing.
     const timedLoops = /^test\/(chaos\/(outage\.suite|schedules\.test|soak\.test)|redis\/faults\/faults\.test)\.ts$/
-    const pending = /^test\/(released\/|chaos\/writes-refused)/
     const wrong = tests.flatMap((file) => {
-      if (pending.test(file)) return []
       const code = codeLines(file).join('\n')
       const found = ownWait.flatMap((pattern) => code.match(new RegExp(pattern, 'g')) ?? [])
       return found

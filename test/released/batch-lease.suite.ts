@@ -83,7 +83,10 @@ export function describeBatchLeases(previousDist: () => string): void {
       const runs: string[] = []
       const handler = handle(defineJob('task'), (_, ctx) => void runs.push(`${ctx.jobId} ${ctx.attempt}`))
       await hf.worker({ handlers: [handler], concurrency: JOBS, poll: 50, reap: 50 })
-      await eventually(async () => (await server.query('SELECT FROM holdfast.job')).length === 0, 'all jobs finish')
+      await eventually(
+        async (see) => see((await server.query('SELECT FROM holdfast.job')).length) === 0,
+        'all jobs finish',
+      )
       expect(runs.sort()).toEqual(idsOf(jobs.slice(4)).map((id) => `${id} 2`))
       expect((await hf.stats()).counts).toMatchObject({ completed: JOBS - 1, cancelled: 1 })
       expect(await sendAck(previous, complete(at(jobs, 4)))).not.toBe('applied')

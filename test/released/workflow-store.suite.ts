@@ -1,6 +1,7 @@
 /** Workflows that an earlier release left unfinished read the same and run to completion. `workflow-scene.mjs` wrote them. */
 import * as holdfast from 'holdfast'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { within } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { sceneSuite } from './fixture.ts'
 import type { ReleasedStore } from './store.ts'
@@ -58,7 +59,7 @@ export const describeWorkflows = sceneSuite<{ ids: Record<Name, string>; read: o
       await hf.resume('held')
       await hf.replay(ids['dead parent'], { children: true })
       await work()
-      expect(await hf.result(ids.join, { timeout: '10s' })).toEqual(['done', 'paused'])
+      expect(await within(hf.result(ids.join), 'the result')).toEqual(['done', 'paused'])
       const { jobs } = await hf.list({ type: 'join', state: 'completed' })
       const replayed = jobs.filter(({ replayOf }) => replayOf !== null).map(({ id }) => hf.result(id))
       expect(await Promise.all(replayed)).toEqual([['dead']])

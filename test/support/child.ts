@@ -9,8 +9,6 @@ import { OPTIMISE_LESS } from './tuning.ts'
 import { WaitError, type WaitOptions } from './wait.ts'
 
 const SCRIPTS = new URL('./children/', import.meta.url)
-/** Time allowed for a process to start while many others start too. */
-export const START_MS = 60_000
 
 /** The CPU time that a process has used, or the wall time on a system without `/proc`. */
 function cpuTicksOf(pid: number): number {

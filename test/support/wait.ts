@@ -65,7 +65,7 @@ class Observations {
 
 export function waitsOn(clock: WaitClock) {
   async function watch<T>(work: PromiseLike<T>, what: string, options: WaitOptions, values: Observations): Promise<T> {
-    const { progress, idleMs = IDLE_MS, isUnbounded } = typeof options === 'number' ? { idleMs: options } : options
+    const { progress, idleMs = IDLE_MS, isUnbounded } = options
     const samples = new Observations()
     const sample = async (): Promise<unknown> => samples.see(await progress?.())
     let timer: unknown

@@ -141,7 +141,7 @@ export function typeLeaseSuite(context: SuiteContext): void {
       const lengthyMs = (await lastStart(hf, lengthy)) - killedAt
       expect(lengthyMs).toBeGreaterThan(SLOW_MS / 2)
       expect(lengthyMs).toBeLessThan(SLOW_MS + SLACK_MS)
-    }, 30_000)
+    })
 
     interface Scene {
       readonly hf: Holdfast

@@ -76,7 +76,7 @@ test('reconnects to a node that refused connections', async () => {
   await increment()
   proxy.set('refuse')
   proxy.reset()
-  await eventually(async () => (await failureOf(increment())).outcome === 'notDone', 'the loss')
+  await eventually(async (see) => see((await failureOf(increment())).outcome) === 'notDone', 'the loss')
   await Promise.all(OTHERS.map(increment))
   proxy.set('pass')
   expect(await healed()).toBe(2)

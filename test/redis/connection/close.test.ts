@@ -47,7 +47,7 @@ test('leaves no connection after 1,000 opens and closes', async () => {
       }),
     )
   }
-  await eventually(async () => (await connections()) === 0, 'no connection left')
+  await eventually(async (see) => see(await connections()) === 0, 'no connection left')
 })
 
 test.each(['blackhole', 'stall'] as const)('closes promptly during a %s and rejects pending calls', async (fault) => {
@@ -72,7 +72,7 @@ test('closes immediately while connecting', async () => {
   proxy.set('blackhole')
   const { accepted } = proxy.counters
   proxy.reset()
-  await eventually(() => proxy.counters.accepted > accepted, 'the next try')
+  await eventually((see) => see(proxy.counters.accepted) > accepted, 'the next try')
   const waitedMs = startStopwatch()
   await store.close()
   expect(waitedMs()).toBeLessThan(200)
@@ -85,7 +85,7 @@ test('closes immediately during the reconnect backoff', async () => {
   proxy.set('refuse')
   proxy.reset()
   // The backoff after the fifth failure is one second.
-  await eventually(() => proxy.counters.refused >= 5, 'five failures')
+  await eventually((see) => see(proxy.counters.refused) >= 5, 'five failures')
   const failedMs = performance.now()
   await eventually(() => performance.now() - failedMs > 100, 'the pause')
   const waitedMs = startStopwatch()

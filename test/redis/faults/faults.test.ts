@@ -101,7 +101,7 @@ describe('a call', () => {
     const servers = await connect()
     proxy.set('refuse')
     proxy.reset()
-    await eventually(async () => (await failureOf(increment(servers))).outcome === 'notDone', 'the loss')
+    await eventually(async (see) => see((await failureOf(increment(servers))).outcome) === 'notDone', 'the loss')
     const waitedMs = startStopwatch()
     expect(await failureOf(increment(servers))).toMatchObject({ code: 'STORE_UNAVAILABLE', outcome: 'notDone' })
     expect(waitedMs()).toBeLessThan(50)
@@ -186,7 +186,7 @@ test('backs off while connections are refused', async () => {
   const servers = await connect()
   proxy.set('refuse')
   proxy.reset()
-  await eventually(() => proxy.counters.refused >= 6, 'six tries')
+  await eventually((see) => see(proxy.counters.refused) >= 6, 'six tries')
   const startedMs = performance.now()
   const before = proxy.counters.refused
   await eventually(() => performance.now() - startedMs > 500, 'half a second')
