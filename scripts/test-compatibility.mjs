@@ -85,12 +85,12 @@ async function compareNames() {
   return vanished.map((name) => `vanished: ${name}`)
 }
 
-function runTests() {
+async function runTests() {
   findServices()
   console.log(`> tests, with temporary files in ${tmpdir()}`)
   configureVitest(folder, planned, hasAllStores)
   const options = { cwd: folder, stdio: 'inherit' }
-  const { files, errors } = rerunStartupFailures(runVitest([...filters, SLOWEST_FILES], options), options)
+  const { files, errors } = await rerunStartupFailures(await runVitest([...filters, SLOWEST_FILES], options), options)
   const hasRun = ({ file, project }) => files.some((result) => result.file === file && result.project === project)
   if (isWholeRun) errors.push(...planned.filter((entry) => !hasRun(entry)).map(({ file }) => `did not run: ${file}`))
   if (!files.some(({ tests }) => tests.some(({ state }) => state !== 'skipped'))) errors.push('no test ran')
@@ -116,7 +116,7 @@ for (const name of ['HOLDFAST_DIST', 'HOLDFAST_TEST_SET']) delete process.env[na
 
 const vanished = isWholeRun ? await compareNames().catch((error) => [`could not compare the names: ${error}`]) : []
 const typeChecks = isWholeRun ? [checkTypes()] : []
-const { files, errors } = isStatic ? { files: [], errors: [] } : runTests()
+const { files, errors } = isStatic ? { files: [], errors: [] } : await runTests()
 const { passed, excepted, failures } = judge({
   files: [...typeChecks, ...files],
   selected: [TYPE_CHECK, ...selected],

@@ -21,18 +21,21 @@ const ALL_STORES_ONLY = [
   /^test\/(bundle|chaos|fleet|importer|media|move|operations|redis|s3|servers|simulation)\//,
   /^test\/(postgres|sqlite|transactional)\//,
   /^test\/package\/nest-example\./,
-  // These start a process for nearly every test. The default run keeps `commands`, `examples` and `programs`.
+  // These start a process for nearly every test. The default run keeps the main files of the CLI and the pool.
   /^test\/cli\/(demo.*|entities|keys|large-values|steps|work.*)\./,
   /^test\/pool\/(batches|dedicated-pools|models|module-reload|native-addon|node-flags|unawaited-calls)\./,
-  /^test\/adapters\/request-bodies\./,
+  /^test\/adapters\/(examples|request-bodies)\./,
   // These measure memory or traffic, simulate a long load, or repeat other tests with another version of a package.
+  /^test\/ai\/long-conversation\./,
   /^test\/(runtime\/(heap|named-limits|peers|retained-heap)|xstate\/(differential\/lateness|versions))\./,
 ]
 const OTHER_SERVICES = /^test\/support\/(chromium|servers\/postgres-server)\.ts$/
 /** These run hundreds of seeds, mostly on the memory store. The default run includes them with fewer seeds. */
 const MANY_SEEDS = /^test\/(applications\/applications|xstate\/differential\/differential)\.test\.ts$/
 /** Code that depends on the state of its process. Other files of the default run share processes, which saves CPU. */
-const PROCESS_STATE = /vi\.mock|useFakeTimers|'@opentelemetry|'prom-client|'node:v8|['`]memory:[\w$]/
+const PROCESS_STATE = /vi\.mock|useFakeTimers|'@opentelemetry|'prom-client|'node:v8/
+/** A named memory store lives as long as its process, and two files may choose the same name. */
+const NAMED_STORE = /['`]memory:[\w$]|backends\/memory\.ts|MemoryBackend\(['`]\w/
 
 const TYPE_IMPORT = /^import type [^']*'[^']*'/gm
 const SCRIPT_PATH = /'([\w./-]+\.[cm]?[jt]s)'/g
@@ -85,7 +88,8 @@ export function selectTests(folder) {
       if (MANY_SEEDS.test(file)) return [{ file, project: 'seeded', isDefault: true }]
       const isLeftOut =
         ALL_STORES_ONLY.some((pattern) => pattern.test(file)) || used.some((each) => OTHER_SERVICES.test(each))
-      const isIsolated = isLeftOut || used.some((each) => PROCESS_STATE.test(scripts.get(each)))
+      const code = used.map((each) => scripts.get(each)).join('\n')
+      const isIsolated = isLeftOut || PROCESS_STATE.test(code) || NAMED_STORE.test(code)
       return [{ file, project: isIsolated ? 'isolated' : 'general', isDefault: !isLeftOut }]
     })
 }
