@@ -80,8 +80,10 @@ export async function trouble(
   let kills = 0
   let freezes = 0
   const frozen: Promise<void>[] = []
-  const strike = (): Promise<void> | undefined => {
+  const strike = async (): Promise<void> => {
     const victim = crew[random.integer(0, crew.length - 1)] as Member
+    // On a slow machine, the faults could otherwise hit every replacement before it has done any work.
+    await victim.child.line('ready')
     if ((kills + freezes) % 2 === 0) {
       kills += 1
       return victim.replace()
@@ -91,7 +93,6 @@ export async function trouble(
     child.signal('SIGSTOP')
     const thaw = setTimeout(leaseMs * (0.2 + 2.3 * random.next())).then(() => child.signal('SIGCONT'))
     frozen.push(thaw)
-    return undefined
   }
   // A fast machine may finish the jobs before the minimum is reached. The remaining faults then hit idle processes.
   while (kills < least || freezes < least || !(await isEnough())) {
