@@ -1,35 +1,34 @@
+import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import './scripts/certificates.mjs'
-import { ALONE, projectsOf } from './test/projects.ts'
+import { ALONE, projectsOf, STORES } from './test/projects.ts'
 import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from './test/support/tuning.ts'
+import { TEST_TIMEOUT_MS } from './test/support/wait.ts'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
 const dist = normalizePath(process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url)))
 
 /**
- * The order in which files start, so that no slow file runs alone at the end. Vitest's own order is by file size, but
- * a small file may run a large shared suite.
+ * Slow files start first, so that none runs alone at the end. Vitest's own order is by file size, but a small file may
+ * run a large shared suite.
  */
-const START_ORDER = [
-  // Chaos tests start many processes. Next to them, a file with one process would get a small share of the CPU.
-  /\/chaos\//,
-  /\/(applications|demo-kill|explore|damage|install|model|nest-example|refusal|scenario|simulation)\.test\.ts$/,
-  /\/test\/(conformance|media|operations|s3)\/|\/(previous-release|rolling-deploy)\.test\.ts$/,
-  // These tests start servers or processes. The remaining files are mostly unit tests that take a second or two.
-  /\/test\/(bundle|cli|dashboard|docs|pool|postgres|redis|released|servers|sqlite|support|transactional)\//,
-]
+const SLOW_FILES =
+  /\/chaos\/|\/(applications|demo-kill|explore|damage|install|model|nest-example|previous-release|refusal|scenario|simulation)\.test\.ts$/
 
-const rankOf = ({ moduleId }: TestSpecification): number => {
-  const rank = START_ORDER.findIndex((pattern) => pattern.test(moduleId))
-  return rank === -1 ? START_ORDER.length : rank
-}
-
-class LongFirst extends BaseSequencer {
+/** Vitest reuses a process only if the next file is in the same project, so the files of a project stay together. */
+class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return (await super.sort(files)).sort((one, other) => rankOf(one) - rankOf(other))
+    const projectRank = ({ project }: TestSpecification): number => Number(project.name === 'general')
+    const fileRank = ({ moduleId }: TestSpecification): number => Number(!SLOW_FILES.test(moduleId))
+    return (await super.sort(files)).sort(
+      (one, other) =>
+        projectRank(one) - projectRank(other) ||
+        one.project.name.localeCompare(other.project.name) ||
+        fileRank(one) - fileRank(other),
+    )
   }
 }
 
@@ -48,23 +47,32 @@ export const base = defineConfig({
     ...(process.platform !== 'linux' && { runner: './test/support/skipping-runner.ts' }),
     execArgv: [...OPTIMISE_LESS, ...COLLECT_LESS],
     env: KEEP_MEMORY,
-    // Many tests wait for leases, servers and processes. On 2 cores, four workers keep both busy and six are slower.
-    maxWorkers: 4,
-    // These limits only end a test that hangs. A saturated machine can make a test ten times as slow.
-    testTimeout: 90_000,
-    hookTimeout: 90_000,
-    expect: { poll: { timeout: 10_000 } },
-    sequence: { sequencer: LongFirst },
+    maxWorkers: availableParallelism(),
+    // The waits of test/support/wait.ts fail earlier. These limits end a test that hangs outside of a wait.
+    testTimeout: TEST_TIMEOUT_MS,
+    hookTimeout: TEST_TIMEOUT_MS,
+    sequence: { sequencer: SlowFirst },
   },
 })
 
-const projects = projectsOf(process.env.HOLDFAST_TEST_SET ?? 'all').map((project) => ({
+/** Loading the build and compiling its hot code costs more than most files do, so files share processes by default. */
+function isolationOf(project: string): object {
+  // Unlike a short-lived process, a shared one gains from the optimising compiler.
+  const shared = { isolate: false, execArgv: COLLECT_LESS }
+  if (project === 'general') return { ...shared, setupFiles: ['./test/support/shared-process.ts'] }
+  return STORES.some((store) => store === project) ? shared : { isolate: true }
+}
+
+// Without a limit of their own, the projects follow --maxWorkers.
+const { maxWorkers: _, ...settings } = base.test ?? {}
+const projects = projectsOf(process.env.HOLDFAST_TEST_SET).map((project) => ({
   ...base,
   test: {
-    ...base.test,
+    ...settings,
     ...project,
-    env: { ...base.test?.env, ...project.env },
-    sequence: { ...base.test?.sequence, groupOrder: project.name === ALONE.project ? 1 : 0 },
+    ...isolationOf(project.name),
+    env: { ...settings.env, ...project.env },
+    sequence: { ...settings.sequence, groupOrder: project.name === ALONE.project ? 1 : 0 },
   },
 }))
 

@@ -21,11 +21,10 @@ import { surfaceOf, vanishedNames } from '../test/compatibility/surface.mjs'
 import { judge } from '../test/compatibility/verdict.mjs'
 import { commitOf, PREVIOUS } from '../test/released/releases.mjs'
 import { createMemoryFolder } from './memory-folder.mjs'
-import { rerunStartupFailures, runVitest } from './test-vitest.mjs'
+import { printSlowestFiles, rerunStartupFailures, runVitest } from './test-vitest.mjs'
 
 const root = dirname(import.meta.dirname)
 const TYPE_CHECK = { file: 'tsconfig.test.json', project: 'types' }
-const SLOWEST_FILES = `--reporter=${join(root, 'test/compatibility/slowest-files.mjs')}`
 
 const startedAt = performance.now()
 const filters = process.argv.slice(2)
@@ -90,7 +89,8 @@ async function runTests() {
   console.log(`> tests, with temporary files in ${tmpdir()}`)
   configureVitest(folder, planned, hasAllStores)
   const options = { cwd: folder, stdio: 'inherit' }
-  const { files, errors } = await rerunStartupFailures(await runVitest([...filters, SLOWEST_FILES], options), options)
+  const { files, errors } = await rerunStartupFailures(await runVitest(filters, options), options)
+  printSlowestFiles(files)
   const hasRun = ({ file, project }) => files.some((result) => result.file === file && result.project === project)
   if (isWholeRun) errors.push(...planned.filter((entry) => !hasRun(entry)).map(({ file }) => `did not run: ${file}`))
   if (!files.some(({ tests }) => tests.some(({ state }) => state !== 'skipped'))) errors.push('no test ran')

@@ -32,6 +32,7 @@ function describeFile(module) {
     project,
     file,
     name,
+    seconds: (module.diagnostic().collectDuration + module.diagnostic().duration) / 1000,
     tests: tests.map((test) => ({
       name: `${name}: ${test.fullName}`,
       state: test.result().state,

@@ -1,6 +1,7 @@
 // Runs Vitest, and returns the result of each file. A rarely lost job looks just like a flaky test, so a file is rerun
 // only if its server or browser failed to start.
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,16 +11,20 @@ const VITEST = fileURLToPath(new URL('../node_modules/vitest/vitest.mjs', import
 const REPORTER = fileURLToPath(new URL('./test-report.mjs', import.meta.url))
 /** More startup failures than this point to a broken installation. */
 const RERUNS_MAX = 5
+const SLOWEST_FILES = 10
 
 const hasFailed = ({ errors, tests }) => errors.length > 0 || tests.some(({ state }) => state === 'failed')
 
-/** `options` are those of `spawnSync`. */
-export function runVitest(args, options) {
+/** `options` are those of `spawn`. With pipes as `stdio`, Vitest prints whole lines, so two runs can share a terminal. */
+export async function runVitest(args, options) {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-test-'))
   const report = join(folder, 'report.json')
   const command = [VITEST, ...args, '--run', '--reporter=default', `--reporter=${REPORTER}`]
   const env = { ...process.env, ...options.env, HOLDFAST_TEST_REPORT: report }
-  const { status } = spawnSync(process.execPath, command, { ...options, env })
+  const vitest = spawn(process.execPath, command, { stdio: 'ignore', ...options, env })
+  vitest.stdout?.pipe(process.stdout)
+  vitest.stderr?.pipe(process.stderr)
+  const [status] = await once(vitest, 'exit')
   try {
     const { files, errors } = JSON.parse(readFileSync(report, 'utf8'))
     if (status !== 0 && errors.length === 0 && !files.some(hasFailed)) errors.push(`Vitest exited with ${status}`)
@@ -32,14 +37,20 @@ export function runVitest(args, options) {
 }
 
 /** Reruns each file with only startup errors once, and replaces its result. */
-export function rerunStartupFailures(run, options) {
+export async function rerunStartupFailures(run, options) {
   if (run.files.filter((result) => result.hasOnlyStartupErrors).length > RERUNS_MAX) return run
-  const errors = [...run.errors]
-  const files = run.files.map((result) => {
-    if (!result.hasOnlyStartupErrors) return result
-    const rerun = runVitest([result.file, `--project=${result.project}`], options)
+  const [files, errors] = [[...run.files], [...run.errors]]
+  for (const [index, result] of run.files.entries()) {
+    if (!result.hasOnlyStartupErrors) continue
+    const rerun = await runVitest([result.file, `--project=${result.project}`], options)
     errors.push(...rerun.errors)
-    return { ...(rerun.files.find(({ name }) => name === result.name) ?? result), wasRerun: true }
-  })
+    files[index] = { ...(rerun.files.find(({ name }) => name === result.name) ?? result), wasRerun: true }
+  }
   return { files, errors }
+}
+
+export function printSlowestFiles(files) {
+  console.log('Slowest files:')
+  for (const { name, seconds } of files.toSorted((one, other) => other.seconds - one.seconds).slice(0, SLOWEST_FILES))
+    console.log(`${seconds.toFixed(1).padStart(7)} s  ${name}`)
 }

@@ -1,41 +1,43 @@
-// Builds the project and runs one set of tests. The last line contains `N passed, N failed`. Each step outside Vitest
-// counts as one test, so a broken build shows up in that count. test/projects.ts defines the sets.
+// Builds the project and runs the tests of one command. The last line contains `N passed, N failed`. Each step outside
+// Vitest counts as one test, so a broken build shows up in that count. test/projects.ts defines the sets.
 //
-//   (no flag)  lint, type checks and the set `core`
-//   --stores   the set `stores` and the planted bugs
-//   --all      both of the above
-//   --quick    tests that need no server and no disk
+//   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
+//   --stores   the sets `stores` and `processes`, with a tenth of the seeds
+//   --release  every set with all seeds, the planted bugs, and the previous release's tests on every store
 //   --explore  all randomised tests, from a random seed
 //
 // On macOS and Windows, the summary names the tests that the system cannot run.
-// Other arguments are passed to Vitest and select from all tests. Lint, types, reruns and planted bugs are then skipped.
+// Other arguments are passed to Vitest and select from all tests. Only these tests then run, with all their seeds.
 import { execFile, spawnSync } from 'node:child_process'
 import { createHash, randomInt } from 'node:crypto'
 import { realpathSync } from 'node:fs'
-import { constants, setPriority, tmpdir } from 'node:os'
+import { availableParallelism, constants, setPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createMemoryFolder } from './memory-folder.mjs'
-import { rerunStartupFailures, runVitest } from './test-vitest.mjs'
+import { printSlowestFiles, rerunStartupFailures, runVitest } from './test-vitest.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 // On Windows, the files in node_modules/.bin need a shell.
 const BIOME = join(root, 'node_modules/@biomejs/biome/bin/biome')
 const TSC = join(root, 'node_modules/typescript/bin/tsc')
 const IS_LINUX = process.platform === 'linux'
+const CORES = availableParallelism()
+/** How many files of a set run at once. Files that wait for timers and servers leave CPU time for one more. */
+const FILES_AT_ONCE = { core: CORES + 1, stores: CORES + 1, processes: CORES, release: CORES }
+/** The stages run in order, and the sets of one stage run at the same time. */
 const MODES = {
-  '--core': { set: 'core', hasChecks: true },
-  '--stores': { set: 'stores', hasMutants: true },
-  '--all': { set: 'all', hasChecks: true, hasMutants: true },
-  '--quick': { set: 'quick' },
-  '--explore': { set: 'all', isExploring: true },
+  '--core': { stages: [['core']], seedPercent: 10, hasChecks: true },
+  '--stores': { stages: [['stores', 'processes']], seedPercent: 10 },
+  '--release': { stages: [['core'], ['stores', 'processes'], ['release']], hasChecks: true, isRelease: true },
+  '--explore': { isExploring: true },
 }
 
 const startedAt = performance.now()
 const args = process.argv.slice(2)
 const mode = MODES[args.find((argument) => Object.hasOwn(MODES, argument)) ?? '--core']
 const filters = args.filter((argument) => !Object.hasOwn(MODES, argument))
-const isWholeSet = filters.length === 0
+const isWholeSet = filters.length === 0 && !mode.isExploring
 let passed = 0
 /** Repeated in the summary, because they are hard to find in a long log. */
 const failures = []
@@ -81,7 +83,8 @@ function startInBackground(name, args) {
 // On Linux, an unavailable server counts as a failure. Elsewhere, each test looks for its own, and may be skipped.
 function findServices() {
   console.log('> services for the tests')
-  const { status, stdout } = spawnSync(process.execPath, [join(root, 'scripts', 'find-services.mjs'), mode.set], {
+  const set = isWholeSet && mode === MODES['--core'] ? 'core' : 'all'
+  const { status, stdout } = spawnSync(process.execPath, [join(root, 'scripts', 'find-services.mjs'), set], {
     cwd: root,
     stdio: ['inherit', 'pipe', 'inherit'],
     encoding: 'utf8',
@@ -110,9 +113,10 @@ function resolveTemporaryFolder() {
   Object.assign(process.env, { TMPDIR: folder, TEMP: folder })
 }
 
-function plantBugs() {
-  if (IS_LINUX) step('planted bugs are caught', [join(root, 'test', 'mutants', 'run.mjs')])
-  else skipped.push('(needs Linux, for the tests that catch them) planted bugs')
+function checkRelease() {
+  if (!IS_LINUX) return void skipped.push('(needs Linux) planted bugs, and the tests of the previous release')
+  step('planted bugs are caught', [join(root, 'test', 'mutants', 'run.mjs')])
+  step('tests of the previous release', [join(root, 'scripts', 'test-compatibility.mjs'), '--all-stores'])
 }
 
 function selectTests() {
@@ -121,13 +125,22 @@ function selectTests() {
   const note = `HOLDFAST_FIRST_SEED=${process.env.HOLDFAST_FIRST_SEED} npm run test:explore repeats this run.`
   console.log(`> ${note}`)
   notes.push(note, 'Add a seed that finds a bug to test/failed-seeds.ts, in the commit that fixes the bug.')
-  return isWholeSet ? ['related', 'test/support/seeds.ts'] : filters
+  return filters.length === 0 ? ['related', 'test/support/seeds.ts'] : filters
 }
 
-function suites() {
-  const options = { cwd: root, stdio: 'inherit', env: { HOLDFAST_TEST_SET: isWholeSet ? mode.set : 'all' } }
-  const firstRun = runVitest(selectTests(), options)
-  const { files, errors } = isWholeSet ? rerunStartupFailures(firstRun, options) : firstRun
+async function runSet(set, isAlone) {
+  const env = { HOLDFAST_TEST_SET: set, HOLDFAST_SEED_PERCENT: String(mode.seedPercent ?? 100) }
+  const options = { cwd: root, stdio: isAlone ? 'inherit' : ['ignore', 'pipe', 'pipe'], env }
+  return rerunStartupFailures(await runVitest([`--maxWorkers=${FILES_AT_ONCE[set]}`], options), options)
+}
+
+async function runStages() {
+  const runs = []
+  for (const sets of mode.stages) runs.push(...(await Promise.all(sets.map((set) => runSet(set, sets.length === 1)))))
+  return { files: runs.flatMap(({ files }) => files), errors: runs.flatMap(({ errors }) => errors) }
+}
+
+function countTests({ files, errors }) {
   const tests = files.flatMap((file) => file.tests)
   failures.push(...errors, ...files.flatMap((file) => file.errors))
   for (const file of files)
@@ -154,13 +167,16 @@ const startChecks = () => [
 
 if (step('build', [join(root, 'scripts', 'build.mjs')])) {
   const checks = isWholeSet && mode.hasChecks ? startChecks() : []
-  if (IS_LINUX && mode.set !== 'quick') findServices()
+  if (IS_LINUX) findServices()
   if (IS_LINUX) keepTemporaryFilesInMemory()
   else resolveTemporaryFolder()
   console.log(`> tests, with temporary files in ${tmpdir()}`)
-  suites()
-  if (isWholeSet && mode.hasMutants) plantBugs()
+  const selection = { cwd: root, stdio: 'inherit', env: { HOLDFAST_TEST_SET: 'all' } }
+  const run = await (isWholeSet ? runStages() : runVitest(selectTests(), selection))
+  countTests(run)
+  if (isWholeSet && mode.isRelease) checkRelease()
   for (const finish of checks) await finish()
+  printSlowestFiles(run.files)
 }
 
 for (const line of new Set(skipped.toSorted())) console.log(`- skipped ${line}`)

@@ -1,12 +1,18 @@
 /**
- * Divides the tests into Vitest projects and sets. Each store is a project that runs the conformance suites, and the
- * project `general` has all other files. `npm test` runs the set `core`, and `npm run test:stores` runs the rest.
+ * Divides the tests into Vitest projects and sets. A project decides how a file runs, and a set decides when.
+ *
+ * Each store is a project that runs the conformance suites. The other files are in the project `general`, whose files
+ * share processes, or in `isolated`, whose files do not.
  */
 import { readdirSync } from 'node:fs'
 import { FAILED_SEEDS } from './failed-seeds.ts'
 
 export const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis-cluster'] as const
 export type StoreName = (typeof STORES)[number]
+
+/** `npm test` runs `core`, and `npm run test:stores` runs `stores` and `processes`. `npm run test:release` runs all. */
+export const SETS = ['core', 'stores', 'processes', 'release'] as const
+export type SetName = (typeof SETS)[number]
 
 /** A test file in one project. */
 interface Entry {
@@ -15,44 +21,72 @@ interface Entry {
   readonly env: Readonly<Record<string, string>>
 }
 
-/** This file counts the traffic of hundreds of workers, which needs both cores. Its project runs after all others. */
+const FEATURE = /^test\/conformance\/[^/]+\//
+
+/** Large fleets, and releases before the previous one. */
+const RELEASE = [/^test\/fleet\/growth\./, /^test\/released\/(older-stores\.|rolling-deploy\.|skipped-)/]
+
+/** These files spend most of their time in child processes, or in a browser. */
+const PROCESSES = [
+  /^test\/(bundle|chaos|compatibility|importer|media|operations|package|pool|producers)\//,
+  /^test\/(bench|conformance\/coverage|support\/test-command|types\/projects|xstate\/versions)\./,
+  /^test\/adapters\/(examples|request-bodies)\./,
+  /^test\/cli\/(ai-pipeline|demo|demo-kill|demo-redis|examples|order-machine|stop|work|work-resources)\./,
+  /^test\/dashboard\/(.*page|command|entities|keys|machines|operation|server)\./,
+  /^test\/docs\/(example|recipes|tutorial)\./,
+  /^test\/(blobs\/cli|cli\/entities|move\/kill|released\/previous-release|xstate\/values)\./,
+  /^test\/runtime\/(entities\/handlers|process-exit|progress-timeout|retained-heap)\./,
+]
+
+/** These files run in-process, but need a large volume of work to measure growth or to search every state. */
+const LARGE = [
+  /^test\/ai\/(chat-guide|long-conversation|provider-errors)\./,
+  /^test\/(model\/explore|runtime\/(blob-limits|heap|peers))\./,
+]
+
+/** These files test one store, or need a database server. */
+const SERVERS = [
+  /^test\/(fleet|lua|move|postgres|redis|released|s3|servers|sqlite|support\/\w+|transactional)\//,
+  /^test\/(applications\/applications|cli\/(doctor|migrate)|dashboard\/stores|encryption\/dump|sql\/key-flow)\./,
+]
+
+/** These files depend on the state of their process, or test the threads that the files of a shared process reuse. */
+const ISOLATED = [
+  /^test\/(chaos|observe)\//,
+  /^test\/model\/(clock|telemetry)\./,
+  /^test\/pool\/(node-flags|process-cache|start)\./,
+  /^test\/runtime\/(fake-timers|heap|retained-heap|worker-file)\./,
+  /^test\/sqlite\/(backend|driver|open)\./,
+  /^test\/(postgres|redis)\/(blocked-thread|lease-keeper)\./,
+]
+
+/** This project counts the traffic of hundreds of workers, which needs every core. It runs after all others. */
 export const ALONE = { project: 'fleet', file: 'test/fleet/growth.test.ts' }
 
-const FEATURE = /^test\/conformance\/[^/]+\//
-/** The features that `npm test` runs on each kind of real store. */
-const CORE_FEATURE = /^test\/conformance\/(jobs|store|worker)\//
-const CORE_STORES = ['sqlite', 'postgres', 'redis']
-/** The files of the project `general` that `npm test` leaves to `npm run test:stores`. */
-const SLOW = [
-  /^test\/(bundle|chaos|fleet|importer|lua|move|package|postgres|redis|servers|sqlite|support|transactional)\//,
-  /^test\/dashboard\/.*(page|operation)\.test\.ts$/,
-  /^test\/cli\/(ai-pipeline|demo-kill|order-machine)\.test\.ts$/,
-  /^test\/released\/(previous-release|skipped-release|rolling-deploy)\.test\.ts$/,
-  /^test\/operations\//,
-  /^test\/pool\/libraries\.test\.ts$/,
-  // These tests need ffmpeg, which `npm test` neither requires nor installs.
-  /^test\/media\//,
-  // These tests need micromamba, to install an S3 server.
-  /^test\/s3\//,
+const matches = (patterns: readonly RegExp[], file: string): boolean => patterns.some((pattern) => pattern.test(file))
+
+function setOf({ project, file }: Pick<Entry, 'project' | 'file'>): SetName {
+  if (project.startsWith('seed-')) return 'stores'
+  if (FEATURE.test(file)) return project === 'memory' ? 'core' : 'stores'
+  if (matches(RELEASE, file)) return 'release'
+  if (matches(PROCESSES, file)) return 'processes'
+  return matches([...SERVERS, ...LARGE], file) ? 'stores' : 'core'
+}
+
+function projectOf(file: string): string {
+  if (file === ALONE.file) return ALONE.project
+  return matches(ISOLATED, file) ? 'isolated' : 'general'
+}
+
+/** Files that inject faults or use system tools. The test commands skip them on macOS and Windows. */
+const LINUX_ONLY = [
+  /^test\/(bundle|chaos|fleet|importer|lua|media|move|operations|package|postgres|redis|s3|servers|sqlite)\//,
+  /^test\/(support\/(\w+\/|test-command)|transactional\/)/,
+  /^test\/(cli\/(ai-pipeline|demo-kill|order-machine)|dashboard\/.*(page|operation)|pool\/libraries)\./,
+  /^test\/released\/(previous-release\.|rolling-deploy\.|skipped-)/,
 ]
-const QUICK = /^test\/((model|runtime|simulation|sql|types)\/|(docs|tidy)\.test\.ts$)/
-const TOO_SLOW_FOR_QUICK = /\/(explore|heap|retained-heap|simulation)\.test\.ts$/
 
-/** The test commands skip these files on macOS and Windows. */
-export const isLinuxOnly = (file: string): boolean => SLOW.some((pattern) => pattern.test(file))
-
-function isCore({ project, file }: Entry): boolean {
-  if (project === 'general') return !SLOW.some((pattern) => pattern.test(file))
-  return project === 'memory' || (CORE_STORES.includes(project) && CORE_FEATURE.test(file))
-}
-
-const SETS: Readonly<Record<string, (entry: Entry) => boolean>> = {
-  all: () => true,
-  core: isCore,
-  stores: (entry) => !isCore(entry),
-  quick: ({ project, file }) =>
-    project === 'memory' || (project === 'general' && QUICK.test(file) && !TOO_SLOW_FOR_QUICK.test(file)),
-}
+export const isLinuxOnly = (file: string): boolean => matches(LINUX_ONLY, file)
 
 function listEntries(): readonly Entry[] {
   const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
@@ -61,7 +95,7 @@ function listEntries(): readonly Entry[] {
   const entries = files.flatMap((file): Entry[] =>
     FEATURE.test(file)
       ? STORES.map((store) => ({ project: store, file, env: { HOLDFAST_TEST_STORE: store } }))
-      : [{ project: file === ALONE.file ? ALONE.project : 'general', file, env: {} }],
+      : [{ project: projectOf(file), file, env: {} }],
   )
   const replays = FAILED_SEEDS.map(({ seed, file, store }) => ({
     project: store === undefined ? `seed-${seed}` : `seed-${seed}-${store}`,
@@ -77,11 +111,12 @@ export interface Project {
   readonly env: Readonly<Record<string, string>>
 }
 
-export function projectsOf(set: string): readonly Project[] {
-  const isInSet = SETS[set]
-  if (isInSet === undefined) throw new Error(`Unknown test set '${set}'. Choose from: ${Object.keys(SETS).join(', ')}.`)
+/** Returns the projects of one set, or of all sets. */
+export function projectsOf(set = 'all'): readonly Project[] {
+  if (set !== 'all' && !SETS.some((name) => name === set))
+    throw new Error(`Unknown test set '${set}'. Choose from: ${SETS.join(', ')}.`)
   const projects = new Map<string, Project>()
-  for (const { project: name, file, env } of listEntries().filter(isInSet))
+  for (const { project: name, file, env } of listEntries().filter((entry) => set === 'all' || setOf(entry) === set))
     projects.set(name, { name, env, include: [...(projects.get(name)?.include ?? []), file] })
   return [...projects.values()]
 }

@@ -1,4 +1,4 @@
-/** Asks Vitest which files and tests it would run, and checks that no store or test set leaves any out. */
+/** Checks that no test set leaves out a file, and that no store leaves out a conformance test. */
 import { execFile } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { FAILED_SEEDS } from '../failed-seeds.ts'
-import { ALONE, STORES, type StoreName } from '../projects.ts'
+import { projectsOf, SETS, STORES, type StoreName } from '../projects.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs')
@@ -26,29 +26,26 @@ interface Listed {
   readonly name: string
 }
 
-async function list(set: string, ...args: string[]): Promise<readonly Listed[]> {
+async function list(...args: string[]): Promise<readonly Listed[]> {
   const { stdout } = await promisify(execFile)(process.execPath, [VITEST, 'list', ...args, '--json'], {
     cwd: ROOT,
-    env: { ...process.env, HOLDFAST_TEST_SET: set },
+    env: { ...process.env, HOLDFAST_TEST_SET: 'all' },
     maxBuffer: 2 ** 28,
   })
   return (JSON.parse(stdout) as Listed[]).map((each) => ({ ...each, file: normalizePath(relative(ROOT, each.file)) }))
 }
 
-it('npm test and npm run test:stores together run each test file once in each of its projects', async () => {
-  const listed = [...(await list('core', '--filesOnly')), ...(await list('stores', '--filesOnly'))]
+it('the test sets together run each file once, and each conformance file once on every store', () => {
+  const listed = SETS.flatMap((set) => projectsOf(set)).flatMap(({ name, include }) =>
+    include.map((file) => ({ name, file })),
+  )
   const isFeature = (file: string): boolean => dirname(dirname(file)) === 'test/conformance'
   const expected = files
-    .filter((file) => file.endsWith('.test.ts'))
-    .flatMap((file) =>
-      (isFeature(file) ? STORES : [file === ALONE.file ? ALONE.project : 'general']).map(
-        (project) => `${project} ${file}`,
-      ),
-    )
-  const isReplay = ({ projectName }: Listed): boolean => projectName.startsWith('seed-')
-  const regular = listed.filter((each) => !isReplay(each))
-  expect(regular.map(({ projectName, file }) => `${projectName} ${file}`).sort()).toEqual(expected.sort())
-  const replays = listed.filter(isReplay)
+    .filter((file) => file.endsWith('.test.ts') && !file.includes('/node_modules/'))
+    .flatMap((file) => (isFeature(file) ? STORES.map((store) => `${store} ${file}`) : file))
+  const regular = listed.filter(({ name }) => !name.startsWith('seed-'))
+  expect(regular.map(({ name, file }) => (isFeature(file) ? `${name} ${file}` : file)).sort()).toEqual(expected.sort())
+  const replays = listed.filter(({ name }) => name.startsWith('seed-'))
   expect(replays.map(({ file }) => file).sort()).toEqual(FAILED_SEEDS.map(({ file }) => file).sort())
 })
 
@@ -58,7 +55,7 @@ describe('conformance suites', () => {
   const suiteOf = (test: string): string => test.split(' > ')[0] ?? ''
 
   beforeAll(async () => {
-    const tests = await list('all', '--no-isolate', '--maxWorkers=1', ...STORES.map((store) => `--project=${store}`))
+    const tests = await list('--maxWorkers=1', ...STORES.map((store) => `--project=${store}`))
     for (const store of STORES) {
       const own = tests.filter(({ projectName }) => projectName === store)
       testsOn.set(

@@ -32,7 +32,7 @@ export async function openRunner(folder, markers) {
   // vitest.config.ts reads this variable while it loads, so runners must open one at a time.
   process.env.HOLDFAST_DIST = dist
   const discard = new Writable({ write: (_chunk, _encoding, done) => done() })
-  const options = { root, watch: false, maxWorkers: 1, reporters: [{}], env: { HOLDFAST_DIST: dist } }
+  const options = { root, watch: false, isolate: true, maxWorkers: 1, reporters: [{}], env: { HOLDFAST_DIST: dist } }
   const vitest = await createVitest('test', options, {}, { stdout: discard, stderr: discard })
   await vitest.standalone()
   return {
@@ -40,7 +40,7 @@ export async function openRunner(folder, markers) {
     async run(mutant, { isPlanted }) {
       const removeBug = isPlanted ? plant(mutant, dist, markers) : null
       const specification = vitest
-        .getProjectByName(mutant.store ?? 'general')
+        .getProjectByName(mutant.store ?? 'isolated')
         .createSpecification(join(root, mutant.file), { testNamePattern: titlePattern(mutant.test) })
       await vitest.runTestSpecifications([specification]).finally(removeBug)
       const tests = [...(specification.testModule?.children.allTests() ?? [])]

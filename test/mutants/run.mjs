@@ -42,8 +42,7 @@ if (problems.length > 0) {
 }
 
 // The catalog names tests that catch each bug with the committed seeds.
-for (const variable of ['HOLDFAST_SEED', 'HOLDFAST_FIRST_SEED', 'HOLDFAST_SEEDS', 'HOLDFAST_TEST_SET'])
-  delete process.env[variable]
+for (const name of ['SEED', 'FIRST_SEED', 'SEEDS', 'SEED_PERCENT', 'TEST_SET']) delete process.env[`HOLDFAST_${name}`]
 
 const mutants = MUTANTS.filter(({ guard }) => names.length === 0 || names.includes(guard))
 const pending = [...mutants]

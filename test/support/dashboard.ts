@@ -1,4 +1,5 @@
 /** Helpers that call the dashboard's data API routes directly, without HTTP. */
+import { randomUUID } from 'node:crypto'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { DashboardHandler, Holdfast } from 'holdfast'
@@ -22,8 +23,6 @@ import { silent } from './silent.ts'
 export const FULL_ACCESS: Access = { name: 'anna', can: new Set(ABILITIES), inputs: true, queues: null }
 
 const PLATFORM = { clock: systemClock, timers: systemTimers, random: systemRandom }
-
-let stores = 0
 
 export interface Fixture {
   readonly client: Holdfast
@@ -51,7 +50,7 @@ export function fixtureOn(backend: Backend): Fixture {
   }
 }
 
-export const createFixture = (name = `board-${++stores}`): Fixture =>
+export const createFixture = (name = randomUUID()): Fixture =>
   fixtureOn(new MemoryBackend(name, { ...PLATFORM, namespace: 'test', warn: () => {}, openDeadlineMs: 1_000 }))
 
 /** Serves a handler over HTTP until the test ends, and returns its base URL. */

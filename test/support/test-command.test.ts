@@ -17,21 +17,21 @@ const HEADER = `import { existsSync, writeFileSync } from 'node:fs'
   const check = () => expect(isFirstRun).toBe(false)
 `
 
-function run(sources: Readonly<Record<string, string>>, config: object = {}) {
+async function run(sources: Readonly<Record<string, string>>, config: object = {}) {
   const cwd = mkdtempSync(join(tmpdir(), 'holdfast-command-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   const settings = { test: { name: 'general', globals: true, ...config } }
   writeFileSync(join(cwd, 'vitest.config.mjs'), `export default ${JSON.stringify(settings)}`)
   for (const [name, source] of Object.entries(sources)) writeFileSync(join(cwd, `${name}.test.mjs`), HEADER + source)
-  const { files, errors } = rerunStartupFailures(runVitest([], { cwd }), { cwd })
+  const { files, errors } = await rerunStartupFailures(await runVitest([], { cwd }), { cwd })
   expect(errors).toEqual([])
   return Object.fromEntries(files.map((result) => [result.file.split('.')[0], result]))
 }
 
-test('reruns a file only if all its failures are startup errors', () => {
+test('reruns a file only if all its failures are startup errors', async () => {
   const [passed, failed] = [{ state: 'passed' }, { state: 'failed' }]
   expect(
-    run({
+    await run({
       hook: `beforeAll(start); afterAll(check); test('a', () => {})`,
       broken: `test('a', () => { throw new StartupError('Redis', 'no port') })`,
       flaky: `test('a', check)`,
@@ -45,14 +45,14 @@ test('reruns a file only if all its failures are startup errors', () => {
   })
 })
 
-test('the runner for macOS and Windows names what it skips, and hides no other failure', () => {
+test('the runner for macOS and Windows names what it skips, and hides no other failure', async () => {
   const skipped = (title: string) => ({ state: 'skipped', skip: { reason: 'needs Redis', title } })
   const sources = {
     whole: `beforeAll(need); afterAll(check); test('a', () => {})`,
     part: `test('a', need); describe('b', () => { beforeAll(need); test('c', () => {}) }); test('d', () => {})`,
     failing: `afterEach(need); test('a', check)`,
   }
-  expect(run(sources, { runner: pathOf('skipping-runner.ts') })).toMatchObject({
+  expect(await run(sources, { runner: pathOf('skipping-runner.ts') })).toMatchObject({
     whole: { tests: [skipped('all tests')], errors: [] },
     part: { tests: [skipped('a'), skipped('b'), { state: 'passed' }], errors: [] },
     failing: { tests: [{ state: 'failed', cause: expect.stringMatching(/\w/) }] },

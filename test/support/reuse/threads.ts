@@ -9,6 +9,8 @@ import { pathToFileURL } from 'node:url'
 import threads, { MessageChannel, type MessagePort, type Worker, type WorkerOptions } from 'node:worker_threads'
 
 const ROLES: readonly unknown[] = ['sqlite-store', 'lease-keeper']
+/** A process evaluates this module once for each test file, but must install it only once. */
+const IS_INSTALLED = Symbol.for('holdfast.test.reusesThreads')
 const RealWorker = threads.Worker
 const idle: Worker[] = []
 
@@ -70,7 +72,8 @@ class BorrowedThread extends EventEmitter {
 
 /** Applies to every store that this process opens from now on. */
 export function reuseStoreThreads(): void {
-  if (threads.Worker !== RealWorker) return
+  if (IS_INSTALLED in threads) return
+  Object.assign(threads, { [IS_INSTALLED]: true })
   threads.Worker = new Proxy(RealWorker, {
     construct(target, [file, options]: [string, WorkerOptions?], newTarget) {
       const role = options?.argv?.[0]

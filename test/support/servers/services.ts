@@ -19,9 +19,9 @@ export type Place =
 export interface Services {
   readonly redis: Place
   readonly postgres: Place
-  readonly compiler: Place
-  readonly chromium: Place
-  /** Absent in `npm test`, which must pass without ffmpeg and Python. */
+  // `npm test` must pass without the following programs.
+  readonly compiler?: Place
+  readonly chromium?: Place
   readonly ffmpeg?: Place
   readonly python?: Place
 }
@@ -259,6 +259,8 @@ async function findOnThisMachine(name: keyof Services): Promise<Place> {
 
 /** Where this run takes a service from. */
 export function service(name: keyof Services): Promise<Place> {
+  if (process.env.HOLDFAST_TEST_SET === 'core' && name !== 'redis' && name !== 'postgres')
+    throw new Error(`"npm test" must pass without ${name}. Move this file to another set in test/projects.ts.`)
   const decided = (JSON.parse(process.env[DECIDED] ?? '{}') as Partial<Services>)[name]
   const place = found.get(name) ?? (decided === undefined ? findOnThisMachine(name) : Promise.resolve(decided))
   found.set(name, place)
@@ -270,9 +272,11 @@ export async function findServices(set: string, surroundings: Environment = this
   return {
     redis: await findService('redis', surroundings),
     postgres: await findService('postgres', surroundings),
-    compiler: await findService('compiler', surroundings),
-    chromium: await findService('chromium', surroundings),
-    ...(set !== 'core' && { ffmpeg: await findService('ffmpeg', surroundings) }),
-    ...(set !== 'core' && { python: await findService('python', surroundings) }),
+    ...(set !== 'core' && {
+      compiler: await findService('compiler', surroundings),
+      chromium: await findService('chromium', surroundings),
+      ffmpeg: await findService('ffmpeg', surroundings),
+      python: await findService('python', surroundings),
+    }),
   }
 }
