@@ -4,6 +4,7 @@ import { answerApproval, type ChatHistory, chatResponse, durableModel, durableTo
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { eventually, gate } from '../support/event.ts'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { chatApp } from './chat-app.ts'
 import { approvalOf, expectTranscript, support, transcriptOf } from './chat-pages.ts'
 import { PROVIDERS, type Reply, startProviderServer } from './provider-server.ts'
@@ -151,12 +152,13 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     const { hf, page, execute } = app
     const deadLetters = async () => (await hf.list({ state: 'dlq' })).jobs
     await page.sendMessage({ text: 'A' })
+    const [question] = await deadLetters()
     await decide(app)
     await eventually(async (see) => see((await deadLetters()).length) === 2, 'the dead letters')
     await expectTranscript(page, 'Hi / output-available / A', 'error')
-    await hf.replay(String((await deadLetters()).find(({ entity }) => entity?.task)?.id))
+    await hf.replay(String((await deadLetters()).find(({ id }) => id !== question?.id)?.id))
     await page.sendMessage({ text: 'B' })
-    await expectTranscript(page, 'Hi / output-available / A / B / OK')
+    await expectTranscript(page, 'Hi / output-available / A / OK / B / OK')
     expect(execute).toHaveBeenCalledOnce()
   })
 
@@ -170,7 +172,85 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     ]
     const app = await ask(() => rounds.shift() ?? FAILURE, { ...BY_SERVER, pay: { needsApproval: false } })
     await decide(app, approved)
-    await expectTranscript(await app.reload({ live: true }), `Hi / ${state} / output-available`)
+    await expectTranscript(await app.reload({ live: true }), `Hi / ${state} output-available`, 'error')
+  })
+
+  test.each([
+    [true, false, 'Hi / output-available So', 'Hi / output-available So far'],
+    [false, false, 'Hi / output-denied So', 'Hi / output-denied So far'],
+    [true, true, 'Hi / output-available / A / B / So', 'Hi / output-available / A / B / So far'],
+    [false, true, 'Hi / output-denied / A / B / So', 'Hi / output-denied / A / B / So far'],
+  ])(
+    'stores the result, and then streams the answer (approved: %s, moved on: %s)',
+    async (approved, asks, part, whole) => {
+      const [reachable, written] = [gate(), gate()]
+      const rounds = [[REFUND, finish()], ...(asks ? [['B', finish()]] : [])]
+      const app = await ask(
+        () => rounds.shift() ?? [() => reachable.passed, 'So', () => written.passed, ' far', finish()],
+      )
+      const { page, history, onFinish } = app
+      if (asks) await page.sendMessage({ text: 'A' })
+      onFinish.mockClear()
+      await decide(app, approved)
+      await expectEventually(() => page.awaitsApproval(REFUND.toolCallId)).toBe(false)
+      expect(transcriptOf(await history.read())).toBe(part.replace(/ (\/ )?So$/, ''))
+      reachable.open()
+      await expectTranscript(page, part, 'streaming')
+      written.open()
+      await expectTranscript(page, whole)
+      expect([onFinish.mock.calls.length, page.messages]).toEqual([1, (await history.read()).messages])
+    },
+  )
+
+  test('streams one answer for each of two decisions', async () => {
+    const written = gate()
+    const rounds = [
+      [REFUND, { ...REFUND, toolCallId: 'second' }, finish()],
+      ['One', finish()],
+    ]
+    const app = await ask(() => rounds.shift() ?? ['Two', () => written.passed, finish()])
+    await decide(app)
+    await expectTranscript(app.page, 'Hi / output-available output-available One / Two', 'streaming')
+    written.open()
+    await expectTranscript(app.page, 'Hi / output-available output-available One / Two')
+  })
+
+  test.each([false, true])('lets the page stop the answer to a decision (moved on: %s)', async (asks) => {
+    const rounds = [[REFUND, finish()], ...(asks ? [['B', finish()]] : [])]
+    const app = await ask(() => rounds.shift() ?? [() => gate().passed])
+    const { page, model } = app
+    if (asks) await page.sendMessage({ text: 'A' })
+    await decide(app)
+    await eventually(() => model.doStreamCalls.length === (asks ? 3 : 2), 'the model call')
+    await page.stop()
+    await expectTranscript(page, `Hi / output-available${asks ? ' / A / B' : ''}`)
+    expect(model.doStreamCalls.at(-1)?.abortSignal?.aborted).toBe(true)
+  })
+
+  test('stores the result at once after a failed turn, and then adds the answer', async () => {
+    const reachable = gate()
+    const rounds = [[REFUND, finish()], FAILURE, FAILURE]
+    const app = await ask(() => rounds.shift() ?? [() => reachable.passed, 'Paid', finish()])
+    await app.page.sendMessage({ text: 'A' })
+    await decide(app)
+    await expectTranscript(app.page, 'Hi / output-available / A', 'error')
+    reachable.open()
+    await expectTranscript(app.page, 'Hi / output-available / A / Paid', 'error')
+  })
+
+  test('stores an error if a deployment has removed the tool', async () => {
+    const tools: Record<string, object> = { refund: newRefund() }
+    const options: Record<string, object> = { ...BY_SERVER }
+    const app = await start(usingTools(REFUND), tools, options)
+    await app.page.sendMessage({ text: 'Hi' })
+    for (const settings of [tools, options]) delete settings.refund
+    await decide(app)
+    await expectTranscript(app.page, 'Hi / One moment. output-error All done.')
+    expect([app.model.doStreamCalls.length, app.lastPrompt()]).toEqual([
+      2,
+      expect.stringContaining('no longer available'),
+    ])
+    await ai.validateUIMessages({ messages: app.page.messages })
   })
 
   test('gives each approved call the context that the calls before it have changed', async () => {

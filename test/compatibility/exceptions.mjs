@@ -11,5 +11,20 @@
  * @type {Readonly<Record<string, readonly Exception[]>>}
  */
 export const EXCEPTIONS = {
-  '0.9.0': [],
+  '0.9.0': [
+    ...[6, 7].flatMap((version) => [
+      {
+        file: 'test/ai/server-approval.test.ts',
+        title: `AI SDK ${version} > pays once if the provider fails before and after the decision`,
+        corrects:
+          "The job of a decision asked the model, so a provider's outage withheld the tool's result and ended that job as a dead letter.",
+      },
+      ...[true, false].map((approved) => ({
+        file: 'test/ai/server-approval.test.ts',
+        title: `AI SDK ${version} > stores the results of all tools if the answer to a decision fails (approved: ${approved})`,
+        corrects:
+          'The answer to a decision was no ordinary turn, so the page received neither its stream nor its error.',
+      })),
+    ]),
+  ],
 }

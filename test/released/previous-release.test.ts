@@ -11,6 +11,7 @@ import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 import { eventApp } from './event-app.mjs'
 import { mixedChat } from './mixed-chat.ts'
+import { mixedDecisionSuite } from './mixed-decision.ts'
 import { PREVIOUS } from './releases.mjs'
 import { describeSideBySide } from './side-by-side.suite.ts'
 import { CURRENT_DIST, useRelease } from './use-release.ts'
@@ -32,6 +33,8 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
 
   test('a chat continues with the route of one build and the worker of the other', () =>
     mixedChat(previousDist(), CURRENT_DIST, `sqlite:${join(folder, 'chat.db')}`))
+
+  mixedDecisionSuite(previousDist, folder)
 
   test.each(Object.entries(CHAOS_STORES))('share events and named limits on %s', async (_, openStore) => {
     const store = await openStore()

@@ -68,7 +68,10 @@ export async function* followAnswer({
   try {
     yield [...opening, ...stored.flatMap((chunk) => feed.add(chunk))]
     for await (const entry of watch) {
-      const chunks = feed.add(chunkOf(entry))
+      const chunk = chunkOf(entry)
+      // An earlier job has changed the history while the page was waiting for this one.
+      if (chunk?.type === RUN_START && (chunk.from ?? base) !== base) return
+      const chunks = feed.add(chunk)
       if (feed.isStale) return
       if (chunks.length > 0) yield chunks
     }

@@ -52,8 +52,12 @@ export class AnswerRecorder {
   }
 
   /** `onToolChange` receives the answer so far, after each tool call and each result. */
-  async record(stream: ReadableStream<unknown>, onToolChange?: ToolListener): Promise<UiMessage | undefined> {
-    await this.#emit({ type: RUN_START })
+  async record(
+    stream: ReadableStream<unknown>,
+    from?: string,
+    onToolChange?: ToolListener,
+  ): Promise<UiMessage | undefined> {
+    await this.#emit({ type: RUN_START, ...(from && { from }) })
     // A cancellation would call the SDK's `onFinish` with the partial answer of an attempt that is retried.
     for await (const value of stream.values({ preventCancel: true })) {
       const chunk: Part = JSON.parse(toJson(value))
@@ -72,7 +76,7 @@ export class AnswerRecorder {
         !chunk.preliminary
       )
         await onToolChange(await toMessage(this.#chunks, this.continued))
-      if (chunk.type === 'error')
+      if (chunk.type === 'error' && !this.#lacksDecidedTool)
         throw this.run.fail(this.run.scope.swallowed ?? new Error(`the chat's stream reported: ${chunk.errorText}`))
     }
     await this.#preview.flush()
@@ -84,11 +88,25 @@ export class AnswerRecorder {
     return this.#emit({ type: RUN_END, ...revision })
   }
 
+  /** True if a tool has started, and the stream has not delivered its result. */
+  get hasUnfinishedCalls(): boolean {
+    return this.#startedCalls.size > 0
+  }
+
   async onToolStart(toolName: string, toolCallId: string): Promise<void> {
     this.#startedCalls.add(toolCallId)
     if (this.#openCalls.has(toolCallId)) return
     const dynamic = this.run.tools.get(toolName)?.type === 'dynamic'
     await this.#emit({ type: EARLY_START, toolName, toolCallId, dynamic, transient: true })
+  }
+
+  /** SDK 7 reports an error for an approved call whose tool it does not have. No retry would change that. */
+  get #lacksDecidedTool(): boolean {
+    const { chat, modelUse, scope, toolCalls, tools } = this.run
+    // The handler may have failed before it had created its tools.
+    if (!chat?.skipsModel || modelUse === null || scope.swallowed !== undefined) return false
+    const toolName = toolCalls.get(chat.decidedCall ?? '')?.toolName ?? ''
+    return this.#openCalls.has(chat.decidedCall) && tools.get(toolName)?.execute === undefined
   }
 
   /** A stopped answer still records the results of its running tools. An error may come from the stop itself. */

@@ -5,6 +5,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 import type { Unset } from '../../core/options/unset.ts'
+import { hasContent } from './close-answer.ts'
 import { type ChatDefinition, requireChat } from './definition.ts'
 import { applyWrite } from './history.ts'
 import { parseId, parseList, parseServerMessages } from './messages.ts'
@@ -55,7 +56,9 @@ export function chatHistory<Message>(
     async read() {
       const { shown } = await stored.readOrLoad()
       const approvals = shown.approvals?.length ? await stored.readApprovals(shown) : []
-      return { messages: shown.messages as Message[], version: versionOf(shown), approvals }
+      // The message of a follow-up is empty while its answer is running.
+      const messages = shown.messages.filter(hasContent) as Message[]
+      return { messages, version: versionOf(shown), approvals }
     },
     write: (change) => write(stored, change),
   }

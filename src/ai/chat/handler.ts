@@ -8,10 +8,11 @@ import type { EntityContext } from '../../entities/context.ts'
 import type { RunMessage } from '../../entities/exchange.ts'
 import { handleEntity } from '../../entities/handler.ts'
 import { toDecision } from '../approval.ts'
+import { applyDecision, followUpAfterFailure } from './decision.ts'
 import { type ChatDefinition, requireChat } from './definition.ts'
 import { applyAsk, applyStop, applyWrite, endTurn } from './history.ts'
-import { type ChatApprovalRequest, DecidedCall, waitForDecision } from './server-approval.ts'
-import { type Agent, answerDecision, answerTurn, setState, type TurnContext } from './turn.ts'
+import { type ChatApprovalRequest, waitForDecision } from './server-approval.ts'
+import { type Agent, answerTurn, setState, type TurnContext } from './turn.ts'
 
 const OPTIONS = new Set(['onFinish'])
 
@@ -74,8 +75,8 @@ export function handleChat<Message, Context = AppContext>(
     ask: (ask, ctx: TurnContext) => setState(ctx, applyAsk(ctx.state, ask)),
     write: (write, ctx: TurnContext) => setState(ctx, applyWrite(ctx.state, write)),
     async answer(request, ctx: TurnContext) {
-      if (ctx.state.open?.turn !== request.turn) return
-      await answerTurn(ctx, agentOf(ctx), request)
+      if (ctx.state.open?.turn === request.turn) await answerTurn(ctx, agentOf(ctx), request)
+      else if (!(await followUpAfterFailure(ctx, agentOf(ctx), request))) return
       await finish(ctx, false)
     },
     async stop(stop, ctx: TurnContext) {
@@ -85,11 +86,7 @@ export function handleChat<Message, Context = AppContext>(
     },
     async approval(result, ctx: TurnContext) {
       const decision = 'value' in result ? toDecision(result.value) : undefined
-      const call = DecidedCall.find(ctx.state, result.task, decision)
-      if (call === undefined) return
-      if (decision === undefined) setState(ctx, applyWrite(ctx.state, call.toWrite(ctx.jobId)))
-      else await answerDecision(ctx, agentOf(ctx), call)
-      await finish(ctx, decision === undefined)
+      if (await applyDecision(ctx, agentOf(ctx), result.task, decision)) await finish(ctx, decision === undefined)
     },
   })
   const run: RunMessage = (input, ctx, exchange) =>

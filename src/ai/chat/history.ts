@@ -7,7 +7,7 @@ import type { UiMessage } from '../sdk.ts'
 import { closeAnswer, hasContent, isToolCall } from './close-answer.ts'
 import { withPageResults, withResponses } from './page-responses.ts'
 import { isAwaited, type PageChanges } from './protocol.ts'
-import { type ChatState, lastAnswerOf, versionOf, type Write } from './state.ts'
+import { type ChatState, lastAnswerOf, openApprovals, versionOf, type Write } from './state.ts'
 
 const TURNS_MAX = 100
 
@@ -43,13 +43,20 @@ export function withAnswer(state: ChatState, answer: UiMessage | undefined): Cha
   return { ...state, messages: [...(lastAnswerOf(state) ? state.messages.slice(0, -1) : state.messages), answer] }
 }
 
-/** Applies the deferred writes, and drops the server approvals whose calls are finished or removed. */
+const withOpenApprovals = (state: ChatState): ChatState =>
+  state.approvals === undefined ? state : { ...state, approvals: openApprovals(state) }
+
+/** Applies the deferred writes, and removes the message of a follow-up that has stayed empty. */
 export function endTurn({ deferred = [], ...earlier }: ChatState): ChatState {
-  const state = deferred.reduce<ChatState>(withWrite, { ...earlier, open: null })
-  const approvals = state.approvals?.filter((approval) =>
-    state.messages.some((message) => message.parts.some((part) => isAwaited([approval], message, part))),
-  )
-  return approvals === undefined ? state : { ...state, approvals }
+  const messages = earlier.messages.filter((message) => message.id !== earlier.open?.turn || hasContent(message))
+  return withOpenApprovals(deferred.reduce<ChatState>(withWrite, { ...earlier, messages, open: null }))
+}
+
+/** Applies the deferred results for the last time, because the next answer can reuse the ids of their calls. */
+export function withDeferredResults(state: ChatState): ChatState {
+  if (state.deferred === undefined) return state
+  const messages = state.deferred.reduce(withResults, state.messages)
+  return withOpenApprovals({ ...state, messages, deferred: state.deferred.map(({ decided: _, ...write }) => write) })
 }
 
 export function applyStop(state: ChatState, stop: Stop): ChatState {
@@ -70,21 +77,25 @@ export function applyWrite(state: ChatState, write: Write): ChatState {
   const isStale = version !== undefined && (state.open !== null || version !== versionOf(state))
   if (isStale || state.turns.includes(turn) || isObsoleteBackup(state, write)) return state
   const accepted = { ...withTurn(state, turn), deferred: [...(state.deferred ?? []), write] }
-  return state.open === null ? endTurn(accepted) : accepted
+  // A result shows at once. It is deferred too, because a stop can bring an older copy of its message.
+  return state.open === null ? endTurn(accepted) : { ...accepted, messages: withResults(state.messages, write) }
 }
 
 const isObsoleteBackup = ({ turns, messages }: ChatState, { backupOf, decided }: Write): boolean =>
   backupOf !== undefined && (turns.includes(backupOf) || !messages.some(({ id }) => id === decided?.messageId))
 
 function withWrite(state: ChatState, write: Write): ChatState {
-  const { messages: base = state.messages, remove, append = [], decided, continuation } = write
+  const { messages: base = state.messages, remove, append = [], continuation } = write
   const removed = new Set(remove)
-  const messages = base.filter(({ id }) => !removed.has(id)).map((message) => withResult(message, decided))
+  const messages = withResults(base, write).filter(({ id }) => !removed.has(id))
   const positions = new Map(messages.map(({ id }, index) => [id, index]))
   for (const message of append) messages[positions.get(message.id) ?? messages.length] = message
   // Only the last answer can be continued.
   return { ...state, ...continuation, messages: [...closeAll(state, messages.slice(0, -1)), ...messages.slice(-1)] }
 }
+
+const withResults = (messages: readonly UiMessage[], { decided }: Write): readonly UiMessage[] =>
+  messages.map((message) => withResult(message, decided))
 
 function withResult(message: UiMessage, decided: Write['decided']): UiMessage {
   if (decided?.messageId !== message.id) return message

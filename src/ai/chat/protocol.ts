@@ -34,6 +34,8 @@ export type Revision = {
   readonly version?: string | undefined
   /** The calls that wait for a server approval. */
   readonly awaited?: readonly CallAddress[] | undefined
+  /** True if the server is about to add an answer that it does not stream. */
+  readonly expectsChange?: boolean | undefined
 }
 
 export type PageResult = Part & { readonly messageId: string }

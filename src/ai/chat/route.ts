@@ -13,6 +13,7 @@ import { refuseMethod, requireRequest, respond, toEvent, toEventStream } from '.
 import type { Part } from '../sdk.ts'
 import { followAnswer, type Viewer } from './answer-feed.ts'
 import { type ChatDefinition, requireChat } from './definition.ts'
+import { waitingFollowUps } from './follow-up.ts'
 import { type Ask, applyAsk, isEdit, removesApproval, replacedBy } from './history.ts'
 import { ACCEPTED, CHANGED, type ClaimRequest, type HistoryEvent, NOT_IMPORTED, type TurnRequest } from './protocol.ts'
 import { awaitedCalls, type ChatState, isNew, lastAnswerOf, versionOf } from './state.ts'
@@ -96,6 +97,7 @@ async function resume(chat: StoredChat, request: Request): Promise<Response> {
     isAnswering: isAnswering(view),
     isNew: chat.isUnknown(shown),
     errorText,
+    ...(waitingFollowUps(view.state).length > 0 && { expectsChange: true }),
     ...revisionOf(shown),
   } satisfies HistoryEvent
   if (job === undefined || !history.isAnswering)

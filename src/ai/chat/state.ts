@@ -1,7 +1,7 @@
 /** The stored state of a chat. Workers of release 0.8.0 copy the optional fields without reading them. */
 import { hash } from 'node:crypto'
 import type { Part, UiMessage } from '../sdk.ts'
-import type { CallAddress } from './protocol.ts'
+import { type CallAddress, isAwaited } from './protocol.ts'
 import type { StoredContexts } from './tool-contexts.ts'
 
 /** The data that the next job needs to continue the last answer. */
@@ -26,6 +26,21 @@ export interface ServerApproval extends CallAddress, Asker {
   readonly contexts: StoredContexts
 }
 
+/** The turn in which the model continues after the result of this call. */
+export interface FollowUp extends CallAddress {
+  readonly turn: string
+  readonly contexts: StoredContexts
+}
+
+interface OpenTurn {
+  readonly turn: string
+  readonly at: number
+  /** The messages that a regeneration replaces. */
+  readonly replaced?: readonly UiMessage[]
+  /** The follow-ups whose jobs have not finished, which may include this turn. A stop or a question drops them. */
+  readonly followUps?: readonly FollowUp[]
+}
+
 /** A change that does not come from a page. */
 export interface Write {
   readonly turn: string
@@ -35,7 +50,7 @@ export interface Write {
   readonly append?: readonly UiMessage[] | undefined
   /** The result of a call that has waited for a server approval, and the parts to insert after it. */
   readonly decided?: { readonly messageId: string; readonly call: Part; readonly added?: readonly Part[] }
-  /** The job of a decision. The write applies only if that job has not completed. */
+  /** The job that has made this backup. The write applies only if that job has not completed. */
   readonly backupOf?: string
   readonly continuation?: Continuation
 }
@@ -44,8 +59,8 @@ export interface ChatState extends Continuation {
   readonly messages: readonly UiMessage[]
   /** The ids of the latest turns and writes. They detect a repeated request even if its jobs are no longer retained. */
   readonly turns: readonly string[]
-  /** The turn whose answer is not stored yet. `replaced` has the messages that a regeneration replaces. */
-  readonly open: { readonly turn: string; readonly at: number; readonly replaced?: readonly UiMessage[] } | null
+  /** The turn whose answer is not stored yet. */
+  readonly open: OpenTurn | null
   /** The writes that wait for the end of the open turn. */
   readonly deferred?: readonly Write[]
   readonly approvals?: readonly ServerApproval[]
@@ -65,5 +80,11 @@ export const versionOf = ({ messages }: Pick<ChatState, 'messages'>): string =>
 export const lastAnswerOf = ({ messages }: ChatState): UiMessage | undefined =>
   messages.at(-1)?.role === 'assistant' ? messages.at(-1) : undefined
 
-export const awaitedCalls = ({ approvals = [] }: ChatState): readonly CallAddress[] =>
-  approvals.map(({ messageId, toolCallId }) => ({ messageId, toolCallId }))
+/** Omits the approvals whose calls are finished or removed. */
+export const openApprovals = ({ approvals = [], messages }: ChatState): readonly ServerApproval[] =>
+  approvals.filter((approval) =>
+    messages.some((message) => message.parts.some((part) => isAwaited([approval], message, part))),
+  )
+
+export const awaitedCalls = (state: ChatState): readonly CallAddress[] =>
+  openApprovals(state).map(({ messageId, toolCallId }) => ({ messageId, toolCallId }))

@@ -219,8 +219,8 @@ export class ChatTransport {
 
   /** Reloads in the background. The page's next request ends the wait, and reports any lasting refusal itself. */
   #awaitChange(signal: AbortSignal, isExpected = false): void {
-    const { version = '', awaited = [] } = this.history.revision
-    if (!isExpected && !this.options.live && awaited.length === 0) return
+    const { version = '', awaited = [], expectsChange } = this.history.revision
+    if (!isExpected && !expectsChange && !this.options.live && awaited.length === 0) return
     this.client
       .untilChanged(version, signal)
       .then(() => (signal.aborted ? undefined : this.#reload(this.#connect(this.#call), undefined)))

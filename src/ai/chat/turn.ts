@@ -2,25 +2,18 @@
 import { invalidArgument } from '../../core/errors.ts'
 import { show } from '../../core/options/config.ts'
 import { requireNoFailure } from '../../core/steps/failure-monitor.ts'
-import { messageJob } from '../../definitions/entity.ts'
 import { asPermanent, draftOf, type EntityContext } from '../../entities/context.ts'
 import { stepKey } from '../../steps/key.ts'
-import { AgentRun, type ChatRun } from '../agent-run.ts'
+import type { ChatRun } from '../agent-run.ts'
 import type { Part, UiMessage } from '../sdk.ts'
 import { AnswerRecorder, type ToolListener } from './answer-recorder.ts'
+import { promptForResult } from './call-prompt.ts'
 import { toolNameOf } from './close-answer.ts'
 import type { ChatMessages } from './definition.ts'
-import { applyWrite, endTurn, withAnswer } from './history.ts'
-import { type ChatApprovalRequest, type DecidedCall, toPrompt } from './server-approval.ts'
-import {
-  type Asker,
-  awaitedCalls,
-  type ChatState,
-  type Continuation,
-  lastAnswerOf,
-  versionOf,
-  type Write,
-} from './state.ts'
+import { waitingFollowUps, withFollowUps } from './follow-up.ts'
+import { endTurn, withAnswer, withDeferredResults } from './history.ts'
+import { type ChatApprovalRequest, toPrompt } from './server-approval.ts'
+import { type Asker, awaitedCalls, type ChatState, type Continuation, lastAnswerOf, versionOf } from './state.ts'
 import { type StoredContexts, ToolContexts } from './tool-contexts.ts'
 
 export type TurnContext = EntityContext<ChatState, ChatMessages, unknown>
@@ -28,7 +21,10 @@ export type Agent = (turn: Asker & { readonly messages: readonly UiMessage[] }) 
 
 interface Start extends Asker, Continuation, Pick<ChatRun, 'decidedCall' | 'skipsModel'> {
   readonly messages: readonly UiMessage[]
+  /** The message that receives the new parts. */
   readonly continued: UiMessage | undefined
+  /** The version of the history that a page needs to follow this answer. */
+  readonly from?: string
   /** The id under which the new parts are stored, if it is not that of the answer. */
   readonly messageId?: string
   readonly onToolChange?: ToolListener
@@ -41,50 +37,47 @@ export function setState(ctx: TurnContext, state: ChatState): void {
   ctx.state = state
 }
 
-export async function answerTurn(ctx: TurnContext, agent: Agent, { body, user }: Asker): Promise<void> {
-  const continued = lastAnswerOf(ctx.state)
-  const { recorder, message, continuation } = await runAgent(ctx, agent, { ...ctx.state, continued, body, user })
-  const answered = { ...withAnswer(ctx.state, message), ...continuation }
-  await recorder.end({ from: versionOf(ctx.state), version: versionOf(answered), awaited: awaitedCalls(answered) })
-  setState(ctx, endTurn(answered))
-}
-
-/** This job is no turn of a page, so neither a stop nor a new question cancels an approved call. */
-export async function answerDecision(ctx: TurnContext, agent: Agent, call: DecidedCall): Promise<void> {
-  const { approval, earlier, continued } = call
-  const { message, continuation } = await runAgent(ctx, agent, {
-    ...approval,
-    messages: [...earlier, continued],
-    continued,
-    deadlines: [[approval.toolCallId, 0]],
-    decidedCall: approval.toolCallId,
-    messageId: call.followUpId(ctx.jobId),
-    skipsModel: call.skipsModel,
-    onToolChange: (answer) => sendBackup(ctx, call.toBackup(ctx.jobId, answer)),
+export async function answerTurn(
+  ctx: TurnContext,
+  agent: Agent,
+  { turn, body, user }: ChatMessages['answer'],
+): Promise<void> {
+  const from = versionOf(ctx.state)
+  setState(ctx, withDeferredResults(ctx.state))
+  const followUp = ctx.state.open?.followUps?.find((each) => each.turn === turn)
+  const prompt = followUp && promptForResult(ctx.state, followUp)
+  const { recorder, message, continuation } = await runAgent(ctx, agent, {
+    ...ctx.state,
+    ...(prompt && { messages: [...prompt.earlier, prompt.continued], contexts: followUp.contexts }),
+    continued: lastAnswerOf(ctx.state),
+    from,
+    body,
+    user,
   })
-  const write = call.toWrite(ctx.jobId, message)
-  const others = ctx.state.approvals?.filter(({ id }) => id !== approval.id) ?? []
-  // A deferred write still needs the approval, which keeps its call open.
-  const state = ctx.state.open === null ? { ...ctx.state, approvals: others } : ctx.state
-  setState(ctx, applyWrite(state, write.append?.length ? { ...write, continuation } : write))
+  const answered = { ...withAnswer(ctx.state, message), ...continuation }
+  const next = withFollowUps(endTurn(answered), waitingFollowUps(answered), ctx.sentAt)
+  // No page has the empty version, so each page reloads and finds the next turn.
+  await recorder.end({ from: next.open ? '' : from, version: versionOf(answered), awaited: awaitedCalls(answered) })
+  setState(ctx, next)
 }
 
-/** A dead letter changes no state, so a paid refund would wait forever. Unlike a send, an enqueue is not rolled back. */
-async function sendBackup(ctx: TurnContext, write: Write | undefined): Promise<void> {
-  if (write === undefined) return
-  const job = messageJob(draftOf(ctx).entity, ctx.key, 'write')
-  await AgentRun.of(ctx).startOwnCall(() => ctx.enqueue(job, write, { idempotencyKey: `write:${write.turn}` }))
-}
-
-/** The other open calls of an answer continue with the changes that this job has made to the tools' contexts. */
+/** The other calls of an answer continue with the changes that this job has made to the tools' contexts. */
 function withContexts(state: ChatState, contexts: ToolContexts, messageId: string): ChatState {
-  if (!state.approvals?.some((approval) => approval.messageId === messageId)) return state
+  const { approvals = [], open } = state
+  const followUps = open?.followUps ?? []
+  if (![...approvals, ...followUps].some((call) => call.messageId === messageId)) return state
   const changed = { contexts: contexts.storeFor(messageId) }
-  const approvals = state.approvals.map((each) => (each.messageId === messageId ? { ...each, ...changed } : each))
-  return { ...state, approvals, ...(state.contexts?.messageId === messageId && changed) }
+  const update = <Call extends { readonly messageId: string }>(call: Call): Call =>
+    call.messageId === messageId ? { ...call, ...changed } : call
+  return {
+    ...state,
+    approvals: approvals.map(update),
+    open: open && { ...open, followUps: followUps.map(update) },
+    ...(state.contexts?.messageId === messageId && changed),
+  }
 }
 
-async function runAgent(
+export async function runAgent(
   ctx: TurnContext,
   agent: Agent,
   start: Start,
@@ -93,15 +86,17 @@ async function runAgent(
   const recorder = new AnswerRecorder(ctx, continued)
   const { run } = recorder
   const deadlines = new Map(continued && start.deadlines)
-  const toolContexts = new ToolContexts(run.toolState.owner, start.contexts, continued)
+  // A follow-up can write a new message, but has the contexts of the message with its call.
+  const origin = continued && start.messages.at(-1)
+  const toolContexts = new ToolContexts(run.toolState.owner, start.contexts, origin)
   const onToolStart = recorder.onToolStart.bind(recorder)
   run.chat = { onToolStart, contexts: toolContexts, deadlines, decidedCall, skipsModel, serverTimeouts: new Map() }
   const stream = await agent({ messages: structuredClone(toPrompt(ctx.state, start.messages)), body, user })
-  const message = await recorder.record(requireStream(stream), start.onToolChange)
+  const message = await recorder.record(requireStream(stream), start.from, start.onToolChange)
   requireNoFailure(run)
   const stored = message && { ...message, id: start.messageId ?? message.id }
   const contexts = toolContexts.toStored(stored)
-  if (continued !== undefined) ctx.state = withContexts(ctx.state, toolContexts, continued.id)
+  if (origin !== undefined) ctx.state = withContexts(ctx.state, toolContexts, origin.id)
   if (stored !== undefined) requestApprovals(ctx, recorder, stored, { body, user, contexts })
   const serverTools = [...run.tools].flatMap(([name, { execute }]) => (execute === undefined ? [] : name))
   return { recorder, message, continuation: { deadlines: [...deadlines], contexts, serverTools } }
