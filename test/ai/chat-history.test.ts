@@ -4,6 +4,7 @@ import { connect } from 'holdfast'
 import { chatHistory, defineChat } from 'holdfast/ai'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import { gate } from '../support/event.ts'
 import { chatApp, textMessage } from './chat-app.ts'
 import { expectTranscript, support, transcriptOf } from './chat-pages.ts'
@@ -175,4 +176,38 @@ test('stores no invalid or oversized write', async () => {
   ] as const)
     await expect(chatHistory(hf, support, 'one').write(change as never)).rejects.toThrow(error)
   expect((await hf.list()).jobs).toEqual([])
+})
+
+test('reads back more waiting writes than one page of jobs, and reads each of them once', async () => {
+  const hf = await connect('memory:')
+  onTestFinished(() => hf.close())
+  const ask = vi.spyOn(clientInternals(hf).engine.backend, 'ask')
+  const messages = Array.from({ length: 600 }, (_, index) => textMessage('user', `${index}`))
+  for (const message of messages) await chatHistory(hf, support, 'one').write({ append: [message] })
+  expect((await chatHistory(hf, support, 'one').read()).messages).toEqual(messages)
+  const readIds = ask.mock.calls.flatMap(([name, request]) => (name === 'job.get' ? Object(request).ids : []))
+  expect(readIds).toHaveLength(messages.length)
+})
+
+test('shows neither a cancelled write nor the changes that a reader makes to its result', async () => {
+  const hf = await connect('memory:')
+  onTestFinished(() => hf.close())
+  const history = chatHistory(hf, support, 'one')
+  for (const message of [...OLD, REPLY]) await history.write({ append: [message] })
+  for (const { parts } of (await history.read()).messages) parts.pop()
+  expect(transcriptOf(await history.read())).toBe('Vegan / Noted / Operator')
+  await hf.cancel(String((await hf.list()).jobs[1]?.id))
+  expect(transcriptOf(await history.read())).toBe('Vegan / Operator')
+})
+
+test.each([
+  ['text', 'x'.repeat(60_000)],
+  ['bytes', Buffer.alloc(60_000)],
+])('refuses oversized messages with %s before it has copied them all', async (_, metadata) => {
+  const hf = await connect('memory:', { payloadBytesMax: 100_000 })
+  onTestFinished(() => hf.close())
+  const toJSON = vi.fn()
+  const append = [...OLD.map((message) => ({ ...message, metadata })), { ...REPLY, metadata: { toJSON } }]
+  await expect(chatHistory(hf, support, 'one').write({ append })).rejects.toMatchObject({ code: 'PAYLOAD_TOO_LARGE' })
+  expect(toJSON).not.toHaveBeenCalled()
 })

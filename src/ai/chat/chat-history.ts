@@ -10,6 +10,7 @@ import { type ChatDefinition, requireChat } from './definition.ts'
 import { applyWrite } from './history.ts'
 import { parseId, parseList, parseServerMessages } from './messages.ts'
 import type { ChatApprovalRequest } from './server-approval.ts'
+import { refuseOversized } from './size-limit.ts'
 import { type ChatState, versionOf, type Write } from './state.ts'
 import { isAnswering, StoredChat } from './stored-chat.ts'
 
@@ -57,18 +58,20 @@ export function chatHistory<Message>(
       const { shown } = await stored.readOrLoad()
       const approvals = shown.approvals?.length ? await stored.readApprovals(shown) : []
       // The message of a follow-up is empty while its answer is running.
-      const messages = shown.messages.filter(hasContent) as Message[]
+      const messages = structuredClone(shown.messages.filter(hasContent)) as Message[]
       return { messages, version: versionOf(shown), approvals }
     },
     write: (change) => write(stored, change),
   }
 }
 
-function parseChange(change: ChatChange, state: ChatState): Write {
+function parseChange(change: ChatChange, state: ChatState, payloadBytesMax: number): Write {
   refuseUnknown(change, FIELDS, 'change')
   const { version, messages, remove = [], append = [] } = change
   if (messages !== undefined && version === undefined)
     throw invalidArgument('version', 'is required with messages, so that no turn is lost. Pass the version from read()')
+  // Parsing copies the messages.
+  for (const list of [messages, append]) refuseOversized(list, payloadBytesMax)
   return {
     turn: randomUUID(),
     ...(version !== undefined && { version: parseId(version, 'version') }),
@@ -80,7 +83,7 @@ function parseChange(change: ChatChange, state: ChatState): Write {
 
 async function write(chat: StoredChat, change: ChatChange): Promise<void> {
   const view = await chat.readOrLoad()
-  const parsed = parseChange(change, view.shown)
+  const parsed = parseChange(change, view.shown, chat.payloadBytesMax)
   const requireApplied = ({ turns }: ChatState): void => {
     if (turns.includes(parsed.turn)) return
     const problem = 'version: the chat has changed since it was read, or is answering. Read it again, and retry'

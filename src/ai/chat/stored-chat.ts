@@ -7,34 +7,31 @@ import type { Holdfast } from '../../client/client.ts'
 import { clientInternals } from '../../client/client-internals.ts'
 import { ignoreMissingJob } from '../../client/entities/chat-deletion.ts'
 import type { EntityRef } from '../../client/entities/entity-client.ts'
-import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
+import type { AnyEntity } from '../../definitions/entity.ts'
 import { retry } from '../../definitions/retry-policy.ts'
-import { DELETE_MESSAGE, ERASE_MESSAGE, parseHeader, sequenceOf } from '../../entities/header.ts'
+import { parseHeader } from '../../entities/header.ts'
 import { FAILED, readStored } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
 import { digestOf } from '../step-names.ts'
 import { furthestRun, runsOf, toMessage, withEnding } from './chunks.ts'
 import type { ChatEntity, ChatMessages } from './definition.ts'
-import { type Ask, applyAsk, applyStop, applyWrite, closeAll, type Stop } from './history.ts'
+import { applyStop, applyWrite, closeAll, type Stop } from './history.ts'
 import { parseLoadedMessages } from './messages.ts'
+import { FAILED_STATES, predictChat, readJobs } from './pending-state.ts'
 import type { ChatApprovalRequest } from './server-approval.ts'
-import { type ChatState, isNew, lastAnswerOf, newChat, versionOf, type Write } from './state.ts'
+import { chatTooLarge, historyLimit } from './size-limit.ts'
+import { type ChatState, isNew, lastAnswerOf, versionOf, type Write } from './state.ts'
 
-const FAILED_STATES: readonly JobState[] = ['dlq', 'cancelled']
 /** Allows for the difference between the clocks of the web server and the store. */
 const CLOCK_SKEW_MS = 5 * 60_000
 const REREAD_MS_MAX = 500
 /** A worker ends a cancelled job within its `killGrace`. After this time, it has probably crashed. */
 const STOP_WAIT_MS = 10_000
 const STOP_POLL_MS_MAX = 200
-/** The rest of the payload limit is reserved for the answer. */
-const HISTORY_SHARE = 0.75
 /** A write runs no application code, so it fails only on a worker of release 0.8.0. It waits for a newer one. */
 const WRITE_RETRY = retry.fixed(LIMITS.attempts, '2s')
-
-type SequenceJob = JobRecord & { readonly input?: unknown }
 
 interface OpenChat {
   /** Includes the changes that still wait for a worker. */
@@ -53,24 +50,6 @@ export interface ChatView extends OpenChat {
 
 /** A job that is completed here has stored its answer after the state was read. */
 export const isAnswering = ({ job }: OpenChat): boolean => job !== undefined && !FAILED_STATES.includes(job.state)
-
-/** Predicts the state after the jobs that wait. */
-function project(stored: ChatState, jobs: readonly SequenceJob[]): ChatState {
-  let state = stored
-  let isDeciding = false
-  for (const { entity, input } of jobs.filter((job) => !FAILED_STATES.includes(job.state))) {
-    const type = entity?.message
-    if (type === DELETE_MESSAGE || type === ERASE_MESSAGE) state = newChat()
-    if (!input) continue
-    if (type === 'ask') state = applyAsk(state, input as Ask)
-    if (type === 'stop') state = applyStop(state, input as Stop)
-    // The job of a decision will change the version, and will make its own backups unnecessary.
-    if (type === 'approval') isDeciding ||= state.approvals?.some(({ id }) => id === entity?.task?.name) === true
-    const { version, backupOf } = input as Write
-    if (type === 'write' && !(isDeciding && (version || backupOf))) state = applyWrite(state, input as Write)
-  }
-  return state
-}
 
 export class StoredChat {
   readonly #ref: EntityRef<ChatState, ChatMessages>
@@ -115,12 +94,8 @@ export class StoredChat {
     const [record] = (await clientInternals(this.hf).engine.backend.ask('entity.get', { queries: [address] })).entities
     const tasks = (record && parseHeader(record.header).tasks) ?? []
     const ids = tasks.flatMap(({ name, id }) => (approvals.some((approval) => approval.id === name) ? id : []))
-    const jobs = (await this.#readJobs(ids)).filter(({ state }) => !isTerminal(state))
+    const jobs = (await readJobs(this.hf, ids)).filter(({ state }) => !isTerminal(state))
     return jobs.map(({ id, input }) => ({ ...(input as ChatApprovalRequest), jobId: id }))
-  }
-
-  async #readJobs(ids: readonly JobId[]): Promise<readonly SequenceJob[]> {
-    return (await Promise.all(ids.map((id) => this.hf.get(id)))).flatMap((job) => job ?? [])
   }
 
   /** A new turn has no job for a moment, between the two sends of its request. It must not look like a failed one. */
@@ -132,23 +107,15 @@ export class StoredChat {
     }
   }
 
-  /** Returns the unfinished jobs in order. `ref.messages()` would also scan the jobs of all other chats. */
-  async #readSequence(): Promise<readonly SequenceJob[]> {
-    const { queue, type } = this.entity.job
-    const query = { queue, key: sequenceOf(type, this.#ref.key), limit: LIMITS.listLimit }
-    const { ids } = await clientInternals(this.hf).engine.backend.ask('sequence.get', query)
-    return await this.#readJobs(ids)
-  }
-
   async #readOnce(): Promise<OpenChat> {
-    // The state is read last, so it has the change of any job that finishes meanwhile.
-    const jobs = await this.#readSequence()
-    const state = project((await this.#ref.state()) ?? newChat(), jobs)
+    const { state, answers } = await predictChat(this.hf, this.entity as AnyEntity, this.#ref.key)
     const { open } = state
     if (open === null) return { state, job: undefined }
+    const id = answers.get(open.turn)
+    const job = id === undefined ? undefined : await this.hf.get(id)
     const isAnswer = ({ metadata }: JobRecord): boolean => metadata?.chatTurn === open.turn
     const failed = { state: FAILED_STATES, since: new Date(open.at - CLOCK_SKEW_MS) }
-    return { state, job: jobs.find(isAnswer) ?? (await this.#ref.messages(failed)).jobs.find(isAnswer) }
+    return { state, job: job ?? (await this.#ref.messages(failed)).jobs.find(isAnswer) }
   }
 
   async readAnswer(id: JobId | undefined): Promise<{ runs: readonly (readonly Part[])[]; cursor: string | undefined }> {
@@ -212,15 +179,16 @@ export class StoredChat {
     return Object((await this.hf.get(id))?.input).claim?.page ?? page
   }
 
+  get payloadBytesMax(): number {
+    return clientInternals(this.hf).engine.payloadBytesMax
+  }
+
   requireRoom(state: ChatState): void {
-    const limit = Math.floor(HISTORY_SHARE * clientInternals(this.hf).engine.payloadBytesMax)
     try {
       // The answer takes the place of the messages that a regeneration replaces.
-      encodeValue({ ...state, open: null }, 'message', limit)
+      encodeValue({ ...state, open: null }, 'message', historyLimit(this.payloadBytesMax))
     } catch (error) {
-      if (Object(error).code !== 'PAYLOAD_TOO_LARGE') throw error
-      const problem = `The chat would exceed ${limit} bytes. Send smaller files, remove messages, or start a new chat.`
-      throw new HoldfastError('PAYLOAD_TOO_LARGE', problem, { details: { field: 'messages', limit } })
+      throw Object(error).code === 'PAYLOAD_TOO_LARGE' ? chatTooLarge(this.payloadBytesMax) : error
     }
   }
 
