@@ -4,7 +4,7 @@
  */
 import { afterEach, expect, test } from 'vitest'
 import type { ServerFacts } from '#dist/src/backends/redis/connection/servers.js'
-import { wakeKey } from '#dist/src/backends/redis/key.js'
+import { wakeKey, wakeSignalKey } from '#dist/src/backends/redis/key.js'
 import { Wake } from '#dist/src/backends/redis/notify/wake.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
 import { systemClock, systemTimers } from '#dist/src/core/clock.js'
@@ -166,4 +166,18 @@ test('clears a backlog of tokens in one call, except for topics, and makes the w
   await eventually(() => heard.includes(null), 'a look at all queues')
   const sent = own.servers.sent.map(({ name, keys, args }) => [name, ...keys, ...args])
   expect(sent).toEqual([['DEL', ...queues.map((queue) => wakeKey('ns', queue))]])
+})
+
+test.each([
+  { situation: 'another service shares the queue', others: ['mail'], size: 2, groupTokens: 1 },
+  { situation: 'the other workers are unknown', others: null, size: 2, groupTokens: 1 },
+  { situation: 'no other service shares the queue', others: [], size: 2, groupTokens: 0 },
+  { situation: 'it has no peers', others: ['mail'], size: 1, groupTokens: 0 },
+])('pushes $groupTokens tokens for its own group when work remains and $situation', ({ others, size, groupTokens }) => {
+  const own = start()
+  const group = { name: 'work', size: () => size, canStandIn: () => true, othersIn: () => others }
+  worker(own, ['a'], false).subscription.joinGroup?.(group)
+  own.wake.workRemains('a', true)
+  const pushes = own.servers.sent.filter(({ name, keys }) => name === 'wake_push' && keys[0] === wakeSignalKey('ns', 'work'))
+  expect([own.tokens(), pushes.length]).toEqual([['a'], groupTokens])
 })

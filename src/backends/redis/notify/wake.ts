@@ -142,6 +142,10 @@ export class Wake implements QueueListener {
     if (isClaimed && now - (this.lastPushAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PUSH_INTERVAL_MS) return
     this.lastPushAt.set(queue, now)
     this.push(queue)
+    // A worker of another group may pop that token. It cannot run the remaining jobs, and would not pass the token on.
+    for (const { queues, group } of this.subscribers)
+      if (group !== undefined && queues.has(queue) && group.size() > 1 && group.othersIn(queue)?.length !== 0)
+        this.pushExpiring(this.listOfGroup(group.name), 1)
   }
 
   /** Wakes one worker of each other group. If those are unknown, it wakes several, because any may lack the handler. */
