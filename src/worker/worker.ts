@@ -92,7 +92,7 @@ export interface WorkerOptions<Context = AppContext> {
    * 0 disables prefetching. Default 200, or 1,000 on PostgreSQL, or 0 if a retry policy of the worker, its
    * queues or its job definitions has fewer than three attempts. By default, a job's last attempt is never prefetched.
    * If you set a value above 0, last attempts are prefetched too, and a crash dead-letters those jobs. The range of
-   * 25 ms then does not apply.
+   * 25 ms then does not apply. The worker prefetches beyond a handler's own `concurrency` only if you set a value.
    */
   readonly prefetch?: number | Unset
   /**

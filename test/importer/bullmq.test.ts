@@ -89,7 +89,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
   async function runJobs(): Promise<unknown[]> {
     const inputs: unknown[] = []
     const handlers = [handle(defineJob('step', { queue: 'work' }), (input) => void inputs.push(input))]
-    await hf.runUntilEmpty({ handlers, queues: ['work'], concurrency: 1, prefetch: 0 })
+    await hf.runUntilEmpty({ handlers, queues: ['work'], concurrency: 1 })
     return inputs
   }
 

@@ -74,7 +74,7 @@ describe.each(['5.7', '5.34', 5, 6] as const)('importing from BullMQ %s', (versi
     })
     const inputs: unknown[] = []
     const handlers = [handle(defineJob('step', { queue: 'work' }), (input) => void inputs.push(input))]
-    await hf.runUntilEmpty({ handlers, concurrency: 1, prefetch: 0 })
+    await hf.runUntilEmpty({ handlers, concurrency: 1 })
     expect(inputs).toEqual([2, 1, 0])
   })
 

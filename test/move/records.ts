@@ -72,7 +72,6 @@ export async function openSide(url: string, namespace: string, options?: Connect
     await hf.runUntilEmpty({
       handlers: [handle(defineJob('task'), (input) => inputs.push(input))],
       concurrency: 1,
-      prefetch: 0,
     })
     return inputs
   }

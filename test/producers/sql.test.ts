@@ -123,7 +123,7 @@ test('a row trigger enqueues in order, into a fair queue and the feed, and only 
   expect(events.map(({ key }) => key).sort()).toEqual(rows.map((row) => row.id))
   const order: number[] = []
   const ship = handle(defineJob<{ n: number }>('ship'), ({ n }) => void order.push(n))
-  await hf.runUntilEmpty({ handlers: [ship], concurrency: 1, prefetch: 0 })
+  await hf.runUntilEmpty({ handlers: [ship], concurrency: 1 })
   expect(order).toHaveLength(12)
   expect(order.indexOf(12)).toBeLessThan(order.indexOf(10))
 })

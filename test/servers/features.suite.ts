@@ -85,7 +85,7 @@ export function featureSuite(urlOf: () => string): void {
       await ctx.progress(50)
       return input
     })
-    await work(hf, { handlers: [handler], concurrency: 1, prefetch: 0 })
+    await work(hf, { handlers: [handler], concurrency: 1 })
     expect(await Promise.all([high, low, delayed].map((job) => job.result()))).toEqual([value, 'low', 'delayed'])
     expect(started).toEqual([high.id, low.id, delayed.id])
     expect(await hf.get(low.id)).toMatchObject({ state: 'completed', attempts: 1, progress: 50 })
@@ -215,7 +215,7 @@ export function featureSuite(urlOf: () => string): void {
     await hf.setKeyPolicy('default', 'slow', { rate: { limit: 1, per: '1h' } })
     await hf.pause('default', { key: 'paused', for: '1h' })
     const order: number[] = []
-    await hf.runUntilEmpty({ handlers: [handle(double, (n) => order.push(n))], concurrency: 1, prefetch: 0 })
+    await hf.runUntilEmpty({ handlers: [handle(double, (n) => order.push(n))], concurrency: 1 })
     expect(order.slice(0, 3).sort()).toEqual([0, 4, 5])
     const listed = (await hf.keys('default')).keys.map(
       ({ key, waiting, blockedBy }) => `${key} ${waiting} ${blockedBy}`,

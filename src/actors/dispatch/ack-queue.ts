@@ -15,6 +15,8 @@ export interface PendingAck {
   readonly ack: Ack
   /** Set after a refusal. The ack is then sent without other acks and without a claim. */
   readonly isIsolated?: true
+  /** Set on the release of a job that never started. It returns to its place in the queue. */
+  readonly isUnstarted?: true
 }
 
 /** An ack-and-claim call in flight. `sentAt` is the monotonic time just before the call was sent. */
@@ -48,6 +50,8 @@ export class AckQueue {
   private pendingAcks: PendingAck[] = []
   /** True if the last call took an isolated ack. */
   private isIsolating = false
+  /** True if the last call took the release of an unstarted job, or left one behind. */
+  private isReleasing = false
   /** The number of refused acks whose replacement waits for the job's retry policy. */
   private replacingCount = 0
   /** A claim that the store may have applied. It must be resent unchanged. */
@@ -76,9 +80,12 @@ export class AckQueue {
     return this.pendingAcks.length === 0 && this.replacingCount === 0 && this.unansweredClaim === null
   }
 
-  /** True while acks are sent one by one. New jobs could otherwise produce large outputs faster than they are stored. */
+  /**
+   * True while acks are sent one by one. New jobs could otherwise produce large outputs faster than they are stored.
+   * A claim also waits for releases, because it may not see the released jobs, and would take the jobs behind them.
+   */
   get delaysClaims(): boolean {
-    return this.isIsolating || (this.isOverBytes && this.size > 0)
+    return this.isIsolating || this.isReleasing || (this.isOverBytes && this.size > 0)
   }
 
   add(pending: PendingAck): void {
@@ -97,6 +104,7 @@ export class AckQueue {
 
   take(limit: number): readonly PendingAck[] {
     this.isIsolating = this.pendingAcks[0]?.isIsolated === true
+    this.isReleasing = this.pendingAcks.some(({ isUnstarted }) => isUnstarted)
     if (this.isIsolating) return this.pendingAcks.splice(0, 1)
     let count = 0
     let bytes = 0
@@ -154,8 +162,9 @@ export class AckQueue {
 /** Returns true if the call acknowledges a job that will run again, or had to omit its claim after a refusal. */
 export const requeuesJob = ({ pendingAcks }: SentCall): boolean =>
   pendingAcks.some(
-    ({ ack, isIsolated }) =>
+    ({ ack, isIsolated, isUnstarted }) =>
       isIsolated ||
+      isUnstarted ||
       ack.kind === 'retry' ||
       ack.kind === 'wait' ||
       (ack.kind === 'release' && (ack.started || ack.yieldTo !== undefined)),

@@ -15,6 +15,7 @@ import type { HandledTypes } from '../../definitions/handler-table.ts'
 import { crashCountsOf } from '../attempt/attempt.ts'
 import { deadRetentionOf } from '../maintenance/retention-request.ts'
 import type { AnyHandler } from './admission/capacity.ts'
+import type { PrefetchTarget } from './admission/claim-plan.ts'
 import { type ClaimScope, scopeOfClaim } from './claim-scope.ts'
 import { ClaimSizeLimiter } from './claim-size.ts'
 import type { ClaimTimes } from './claim-timer.ts'
@@ -22,7 +23,6 @@ import type { ClaimedJobs } from './claimed-jobs.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { DueBacklogWait } from './due-backlog-wait.ts'
 import type { EventClaim } from './event-slot/event-slot.ts'
-import type { Prefetch } from './prefetch.ts'
 import { QueueOrder } from './queue-order.ts'
 import { WorkStealing } from './work-stealing.ts'
 
@@ -106,14 +106,20 @@ export class ClaimRequests {
     return (this.jobs.prefetch.averageMs ?? SLOW_JOB_MS) >= SLOW_JOB_MS
   }
 
+  /** Jobs beyond a handler's own `concurrency` stay in the store, unless the application has set `prefetch`. */
+  private readonly prefetchesFor = (handler: AnyHandler): boolean =>
+    this.options.prefetchMode === 'lastAttempts' || !this.jobs.capacity.demandOf(handler).has(handler)
+
   /** Returns null if the worker has no capacity for another job. */
   next(): Claim | null {
     const { env, queues, partitions, wakeUps } = this.options
     const { capacity, admission, prefetch, batcher, wasSynchronous } = this.jobs
-    const target: Prefetch['targetSize'] = (...load) =>
-      Math.min(prefetch.targetSize(...load), this.sizeLimiter.prefetchMax)
+    const { prefetchMax } = this.sizeLimiter
+    const target: PrefetchTarget = (handler, ...load) =>
+      this.prefetchesFor(handler) ? Math.min(prefetch.targetSize(...load), prefetchMax) : 0
     // A prefetched job would start before a ready batch.
-    const toPrefetch = this.shouldPrefetch && !batcher?.readyCount ? target(capacity.slots) : 0
+    const mayPrefetch = this.shouldPrefetch && !batcher?.readyCount && env.handlers.values().some(this.prefetchesFor)
+    const toPrefetch = mayPrefetch ? Math.min(prefetch.targetSize(capacity.slots), prefetchMax) : 0
     // Synchronous handlers run one after another, so all jobs of a claim but the first are in effect prefetched.
     const starts = capacity.claimable(toPrefetch, this.hasLastAttemptBacklog && wasSynchronous)
     const plan = starts > 0 ? admission.planClaim(starts, toPrefetch > 0 ? target : null) : null

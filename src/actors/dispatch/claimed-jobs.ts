@@ -255,14 +255,23 @@ export class ClaimedJobs {
     return renewal !== null
   }
 
-  /** Releases prefetched jobs that have waited too long for a slot, so that another worker can run them. */
-  releaseOverdue(): void {
+  /**
+   * Releases prefetched jobs that have waited too long for a slot, so that another worker can run them. The later jobs
+   * of their queues would overtake them, and are released too. That includes the jobs of an unanswered claim.
+   */
+  releaseOverdue(hasPendingClaim: boolean): void {
     // Jobs that have a slot only wait for their turn. Claiming them again would spend more rate limit tokens.
     const slots = this.slice.isExhausted ? this.capacity.emptySlots : 0
     const overdue = this.prefetch.takeBufferedUntil(this.options.env.clock.monotonic() - MAX_WAIT_MS, slots)
-    this.releaseUnstarted(overdue)
-    // Stop prefetching, or each claim would take the same jobs again while the slow handlers run.
-    if (overdue.length > 0) this.prefetch.markSlow()
+    if (overdue.length > 0) {
+      const queues = new Set(overdue.map(({ job }) => job.queue))
+      const isLater = (job: ClaimedJob): boolean => queues.has(job.queue) && this.batcher?.handles(job) !== true
+      const later = this.prefetch.takeMatching(({ job }, _bufferedAt, position) => position >= slots && isLater(job))
+      this.releaseUnstarted([...overdue, ...later])
+      if (hasPendingClaim) this.pendingRecalls.push(isLater)
+      // Stop prefetching, or each claim would take the same jobs again while the slow handlers run.
+      this.prefetch.markSlow()
+    }
     this.watchPrefetched()
   }
 
@@ -284,7 +293,7 @@ export class ClaimedJobs {
     for (const actor of actors) {
       this.options.keeper.drop(actor)
       this.admission.release(actor)
-      this.ackQueue.add({ actor, ack: this.quarantine.release(actor) })
+      this.ackQueue.add({ actor, ack: this.quarantine.release(actor), isUnstarted: true })
     }
   }
 

@@ -159,11 +159,15 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (!queues.includes(queue)) return
     const isInScope = (job: ClaimedJob): boolean =>
       job.queue === queue && (key === undefined || job.concurrencyKey === key)
-    const claim = this.inFlight?.claim ?? this.ackQueue.unansweredClaim
     env.inContext(() => {
-      this.jobs.recall(isInScope, reason, claim?.limit)
+      this.jobs.recall(isInScope, reason, this.pendingClaim?.limit)
       this.scheduleCall()
     })
+  }
+
+  /** The claim that is in flight, or that must be resent. */
+  private get pendingClaim(): Claim | null {
+    return this.inFlight?.claim ?? this.ackQueue.unansweredClaim
   }
 
   onAttemptEnded({ job }: JobActor, freesMore: boolean): void {
@@ -201,7 +205,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         else this.scheduleCall()
         return
       case 'prefetchOverdue':
-        this.jobs.releaseOverdue()
+        // The event slot claims past the other jobs on purpose.
+        this.jobs.releaseOverdue(this.pendingClaim !== null && this.pendingClaim.lifted === undefined)
         this.scheduleCall()
         return
       case 'attemptFinished':

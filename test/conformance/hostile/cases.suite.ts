@@ -269,7 +269,7 @@ export function casesSuite(context: SuiteContext): void {
         expect(await hf.runUntilEmpty({ handlers: [handle(task, (input) => order.push(input))] })).toBe(0)
         await hf.resume('default')
       }
-      await hf.runUntilEmpty({ handlers: [handle(task, (input) => order.push(input))], concurrency: 1, prefetch: 0 })
+      await hf.runUntilEmpty({ handlers: [handle(task, (input) => order.push(input))], concurrency: 1 })
       expect(order).toEqual([1, 2, 3, 4])
     })
   })

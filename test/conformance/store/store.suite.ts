@@ -238,7 +238,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
         ids[queue] = (await hf.enqueueMany(requests)).map(({ id }) => id)
       }
       const keyed = await hf.enqueue(task, '0', { idempotencyKey: 'first' })
-      await hf.runUntilEmpty({ handlers: [handler], queues, concurrency: 1, prefetch: 0 })
+      await hf.runUntilEmpty({ handlers: [handler], queues, concurrency: 1 })
       const waiting: string[] = []
       for (let n = 0; n < 3; n += 1) waiting.push((await hf.enqueue(task, n)).id)
       for (const id of waiting.slice(0, 2)) await hf.cancel(id)
@@ -273,7 +273,7 @@ export function storeSuite({ column, harness, capabilities }: SuiteContext): voi
       const handler = handle(task, (n) => {
         if (Number(n) % 2 === 0) throw new Error('even')
       })
-      await hf.runUntilEmpty({ handlers: [handler], concurrency: 1, prefetch: 0 })
+      await hf.runUntilEmpty({ handlers: [handler], concurrency: 1 })
       const all = { completed: 5, cancelled: null, dlq: 0 }
       const pruned: number[] = []
       for (;;) {

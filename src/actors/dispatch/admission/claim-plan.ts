@@ -16,8 +16,13 @@ import type { Lookahead } from './lookahead.ts'
 import type { ModelLoader } from './model-loader.ts'
 import type { Reservation } from './reservation.ts'
 
-/** Returns how many jobs to prefetch for `parallelism` attempts at once, which each take `averageMs`. */
-export type PrefetchTarget = (parallelism: number, averageMs: number | null, isInPool: boolean) => number
+/** Returns how many jobs to prefetch for `parallelism` attempts of the handler at once, which each take `averageMs`. */
+export type PrefetchTarget = (
+  handler: AnyHandler,
+  parallelism: number,
+  averageMs: number | null,
+  isInPool: boolean,
+) => number
 
 export interface ClaimPlan {
   /** Empty if the claim only makes the store skip the jobs of a model that is not loaded. */
@@ -202,7 +207,12 @@ export class ClaimPlanner {
     if (prefetch === null || reservation.current !== null) return allowances
     for (const handler of candidates) {
       if (!this.#isLimited(handler) || handler.batch !== undefined) continue
-      const jobs = prefetch(capacity.parallelismOf(handler), reservation.recentMsOf(handler), handler.kind === 'thread')
+      const jobs = prefetch(
+        handler,
+        capacity.parallelismOf(handler),
+        reservation.recentMsOf(handler),
+        handler.kind === 'thread',
+      )
       if (jobs > 0) allowances.set(handler, jobs)
     }
     // Prefetched jobs would take the resources from slow jobs, and from the jobs of other queues.
