@@ -29,6 +29,8 @@ export interface JobOrigin {
   readonly acceptsFailedParents?: true
   /** Set on a replayed join that waits for replays of its failed parents. `ctx.parents()` then returns those replays. */
   readonly awaitsReplays?: boolean
+  /** The jobs with the same unique key that were being cancelled at the enqueue. The worker waits for them. */
+  readonly replaces?: readonly JobId[]
   /** The job's `onDead` and `onCancelled` hooks. */
   readonly hooks?: FailureHooks
   /** Set on a hook job. */

@@ -70,8 +70,8 @@ export interface JobHooks {
   /** Called if the job is aborted before it has started. */
   readonly onAbortedEarly?: (actor: JobActor) => void
   /**
-   * A replay of a scheduled job may have to wait for other jobs of its schedule. Resolves to that delay in
-   * milliseconds, or to 0 if the replay can start now. Returns null for all other jobs.
+   * A replay of a scheduled job may have to wait for other jobs of its schedule, and a unique job for the job that it
+   * replaces. Resolves to that delay in milliseconds, or to 0 if the job can start now. Returns null for all other jobs.
    */
   readonly startDelay: (job: ClaimedJob) => Promise<number> | null
   /** Decides the ack of a run that a shutdown has interrupted before it made progress. Never rejects. */

@@ -10,6 +10,7 @@ import type { Ack, ClaimedJob, LiftedLimits } from '../../backends/protocol/inde
 import { isTask } from '../../entities/task.ts'
 import { ackRelease, crashCountsOf } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
+import { replacementDelay } from '../attempt/replacement-delay.ts'
 import { Batcher } from '../batches/batcher.ts'
 import { replayDelay } from '../schedules/replay-delay.ts'
 import type { AckQueue } from './ack-queue.ts'
@@ -145,7 +146,9 @@ export class ClaimedJobs {
   admit(jobs: readonly ClaimedJob[], claimedAt: number, lifted?: LiftedLimits): void {
     const { backend, env, keeper } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.host.tell({ type: 'attemptFinished', actor, ack })
-    const startDelay: JobHooks['startDelay'] = (job) => replayDelay(backend, env, job)
+    const startDelay: JobHooks['startDelay'] = (job) =>
+      replacementDelay(backend, job)?.then((delayMs) => delayMs || (replayDelay(backend, env, job) ?? 0)) ??
+      replayDelay(backend, env, job)
     const hooks = { claimedAt, onOver, keeper, startDelay, ackInterruption, leaveSlot: this.leaveSlot }
     const now = env.clock.monotonic()
     const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks

@@ -251,7 +251,8 @@ export class MemoryStore {
     return { results }
   }
 
-  private insert(definition: JobDefinition, queue: Queue, now: number): JobRow {
+  private insert(job: JobDefinition, queue: Queue, now: number): JobRow {
+    const definition = this.jobKeys.withReplaced(job)
     this.sequence += 1
     const row =
       queue.topic === null

@@ -21,6 +21,10 @@
  * 6. Otherwise the job is created, subject to the enqueue rate limit. A debounced job runs at `now + waitMs`, and is a
  *    follow-up if the key has an owner.
  *
+ * A job that takes over a key *replaces* its owner, and the unfinished jobs that this owner has replaced. Its origin lists
+ * them, and a worker does not call its handler until they have finished. If it leaves the key before then, the newest of
+ * them becomes the owner again, so that the next job waits too.
+ *
  * The client never combines deduplication with an idempotency key. It never combines `debounce` with a topic, parents,
  * `runAt` or `delayMs`. It sends the replay of a unique or debounced job as `unique`.
  */
@@ -29,7 +33,7 @@ import type { JobDefinition, JobId, JobState } from '../../core/job.ts'
 /** A key remembers the last applied id of this many senders. The least recent sender is forgotten first. */
 export const DEBOUNCE_SENDERS_MAX = 32
 
-/** A job can wait for only one thing. A sequence or a topic partition already orders it after the earlier job. */
+/** A store lets a job wait for only one thing: its parents, its sequence, its partition or the owner of its key. */
 export const canFollowUp = ({ after, sequence, keyHash }: JobDefinition): boolean =>
   after === undefined && sequence === undefined && keyHash === undefined
 

@@ -6,7 +6,8 @@
 -- - `follow_up_id`: a debounced job that waits for the owner to finish.
 -- - `debounced_id`: the job that the next debounced enqueue replaces, unless a worker has claimed it.
 -- - `expires_at`: the end of a throttle period.
--- - `senders`: the last job id from each recent client, which reveals a resent enqueue.
+-- - `senders`: the last job id from each recent client, which reveals a resent enqueue. It also lists the jobs that
+--   lost the key while they were being cancelled.
 --
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 

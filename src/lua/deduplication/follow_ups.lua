@@ -54,6 +54,22 @@ local function leave_shared_key(queue, field, holders, id)
   return holders, is_owner -- the follow-up was released exactly if the owner left
 end
 
+-- Gives a key back to the newest job that its owner has replaced, and returns false if they have all finished. The jobs
+-- in `leaving_ids` count as finished, because the script may not have written their records yet.
+local function restore_replaced_owner(field, holders, leaving_ids)
+  local replaced = key_holders.list_replaced(holders)
+  for index = #replaced, 1, -1 do
+    for _, id in ipairs(leaving_ids) do
+      if id == replaced[index] then table.remove(replaced, index) end
+    end
+  end
+  if #replaced == 0 then return false end
+  holders.owner = table.remove(replaced)
+  key_holders.set_replaced(holders, replaced)
+  redis.call('HSET', Key.dedupe, holders.owner, field, field, key_holders.format(holders))
+  return true
+end
+
 -- Removes jobs that have finished, or are being deleted, from their keys.
 local function leave_keys(queue, ids)
   -- The hash `Key.dedupe` maps a job's id to the field of its key, and that field to the key's holders.
@@ -69,6 +85,9 @@ local function leave_keys(queue, ids)
   local function leave_key(id, field)
     fields_to_delete[#fields_to_delete + 1] = id
     local holders = holders_by_field[field]
+    if holders and holders.owner == id and holders.senders ~= '' and restore_replaced_owner(field, holders, ids) then
+      return
+    end
     -- @guard redis-frees-only-own-key
     if holders and (holders.owner == id or holders.follow_up == id) then
       if holders.follow_up == '' then

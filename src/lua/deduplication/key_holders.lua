@@ -31,7 +31,26 @@ local function is_unfinished(id, run_record)
   return redis.call('HEXISTS', Key.definitions, id) == 1
 end
 
+-- Returns the unfinished jobs that lost the key while they were being cancelled, oldest first.
+local function list_replaced(holders)
+  local ids = {}
+  for id in Holders.each_replaced(holders.senders) do
+    if is_unfinished(id) then ids[#ids + 1] = id end
+  end
+  return ids
+end
+
+local function set_replaced(holders, ids)
+  local entries = {}
+  for index, id in ipairs(ids) do
+    entries[index] = Holders.REPLACED_PREFIX .. id .. ' '
+  end
+  holders.senders = table.concat(entries) .. string.gsub(holders.senders, Holders.REPLACED_PREFIX .. '%S+ ', '')
+end
+
 return {
+  list_replaced = list_replaced,
+  set_replaced = set_replaced,
   parse = parse,
   format = format,
   throttled_by = throttled_by,

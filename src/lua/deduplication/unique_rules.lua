@@ -130,19 +130,37 @@ local function set_holders(field, holders)
   bulk.add_pair(fields_to_write, field, holder_records[field])
 end
 
+-- Gives a new unique job the key of an owner that is being cancelled. Returns the ids of the jobs that it replaces.
+local function take_over(id, field)
+  local replaced = key_holders.list_replaced(get_holders(field))
+  table.insert(replaced, newest[field])
+  table.insert(stale_fields, newest[field])
+  local holders = { owner = id, kind = RuleKind.UNIQUE, follow_up = '', senders = '' }
+  key_holders.set_replaced(holders, replaced)
+  newest[field] = id
+  bulk.add_pair(fields_to_write, id, field)
+  set_holders(field, holders)
+  return replaced
+end
+
+-- Adds the option `replaces` to a new job's definition. A worker then waits for those jobs before it calls the handler.
+local function with_replaced(definition, replaced)
+  local _, brace = string.find(definition, '\n{', 1, true)
+  local option = '"replaces":["' .. table.concat(replaced, '","') .. '"],'
+  return string.sub(definition, 1, brace) .. option .. string.sub(definition, brace + 1)
+end
+
 -- Makes a new job the newest holder of a key. For a debounced job, the caller must also call `set_holders`.
--- `rule` is nil for a unique job.
+-- `rule` is nil for a unique job. Returns the result of `take_over` if the key still had an owner.
 local function take(id, field, rule)
-  if not rule and newest[field] then -- the job takes the key from an owner that is being cancelled
-    table.insert(stale_fields, newest[field])
-    holder_records[field] = nil
-  end
+  if not rule and newest[field] then return take_over(id, field) end
   newest[field] = id
   local is_throttle = rule and not rule.is_debounce
   if is_throttle then
     local ends_at = Format.integer(clock.now + rule.ms)
     bulk.add_pair(fields_to_write, field, ends_at .. ' ' .. id)
-    return bulk.add_pair(throttle_entries, ends_at, field)
+    bulk.add_pair(throttle_entries, ends_at, field)
+    return nil
   end
   bulk.add_pair(fields_to_write, id, field)
   if not rule then bulk.add_pair(fields_to_write, field, id .. Holders.UNIQUE_OWNER_SUFFIX) end
@@ -165,5 +183,6 @@ return {
   get_holders = get_holders,
   set_holders = set_holders,
   take = take,
+  with_replaced = with_replaced,
   save = save,
 }

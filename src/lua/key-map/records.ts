@@ -250,13 +250,16 @@ export const Log = { header_and_body_start: capture('^(%d+) (%d+) (%d+)\n()'), l
 /**
  * The fields of `Key.dedupe`, where `u` and `t` are a `RuleKind`:
  * - `u\n<type>\n<key>` is `<owner> <the owner's RuleKind> <follow-up or empty> <senders>`. Each client that enqueued
- *   debounced jobs has a sender entry `<name 8><last applied id> `, least recent first.
+ *   debounced jobs has a sender entry `<name 8><last applied id> `, least recent first. Each job that lost the key
+ *   while it was being cancelled has an entry `~<id> ` before them, oldest first.
  * - `<id>` names that field for an owner or follow-up, so that the job can free its key.
  * - `t\n<type>\n<key>` is an open throttle period: `<end> <id>`.
  */
 export const Holders = {
   UNIQUE_OWNER_SUFFIX: ' u  ',
   fields: capture('^(%S+) ([ud]) (%S*) (.*)$'),
+  REPLACED_PREFIX: '~',
+  each_replaced: eachMatch('~(%S+) '),
   owner: capture('^%S+'),
   owner_and_follow_up: capture('^(%S+) [ud] (%S*) '),
   throttle_end_and_id: capture('^(%d+) (.+)$'),

@@ -101,13 +101,15 @@ local function add_to_partition(batch, topic, index, sequence)
   bulk.add_pair(topic.new_placements, id, partition .. position .. sequence .. Format.time(batch.specs[index].run_at))
 end
 
--- Collects the writes that create the job at `index`, and returns its `EnqueueCode`.
-local function add_job(batch, topic, index, sequence)
-  local id, spec = batch.ids[index], batch.specs[index]
+-- Collects the writes that create the job at `index`, and returns its `EnqueueCode`. `replaced` is the result of
+-- `unique_rules.take`.
+local function add_job(batch, topic, index, sequence, replaced)
+  local id, spec, definition = batch.ids[index], batch.specs[index], EnqueueArgs.definition(ARGV, index)
+  if Variant.DEDUPLICATION and replaced then definition = unique_rules.with_replaced(definition, replaced) end
   local run_at_text = spec.run_at == clock.now and '' or Format.integer(spec.run_at) -- empty means the creation time
   -- The 0 is the priority, which is the same for all jobs of a topic.
   local header = clock.now_text .. ' ' .. sequence .. ' 0 ' .. spec.deadline .. ' ' .. run_at_text
-  bulk.add_pair(batch.writes.definitions, id, header .. '\n' .. EnqueueArgs.definition(ARGV, index))
+  bulk.add_pair(batch.writes.definitions, id, header .. '\n' .. definition)
   bulk.add_pair(batch.writes.waiting_index, sequence, id)
   enqueue_batch.add_options(batch, id, spec)
   add_to_partition(batch, topic, index, sequence)
@@ -138,10 +140,12 @@ local admission = admit_jobs.begin_admission(batch)
 for index = 1, count do
   local field = Variant.DEDUPLICATION and unique_rules.job_fields[index]
   local is_new = admit_jobs.admit(admission, batch, index, Variant.DEDUPLICATION and unique_rules.duplicate_of(index))
-  if Variant.DEDUPLICATION and is_new and field then
-    unique_rules.take(batch.ids[index], field, unique_rules.rules[index])
+  if is_new then
+    local replaced = Variant.DEDUPLICATION
+      and field
+      and unique_rules.take(batch.ids[index], field, unique_rules.rules[index])
+    batch.codes[index] = add_job(batch, topic, index, Format.sequence(admission.last_sequence + index), replaced)
   end
-  if is_new then batch.codes[index] = add_job(batch, topic, index, Format.sequence(admission.last_sequence + index)) end
 end
 
 enqueue_batch.write(batch)

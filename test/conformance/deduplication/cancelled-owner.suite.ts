@@ -1,5 +1,5 @@
 /** A unique job that is enqueued while the owner of its key is being cancelled runs afterwards. */
-import { defineJob, type EnqueueOptions, handle } from 'holdfast'
+import { defineJob, type EnqueueOptions, type Holdfast, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import { HOUR } from '../../support/deduplication.ts'
 import { retryUntil } from '../../support/event.ts'
@@ -9,8 +9,8 @@ const sync = defineJob<string, string>('sync', { unique: () => 'k' })
 
 export function cancelledOwnerSuite({ harness, capabilities }: SuiteContext): void {
   /** The old handler ignores its cancellation until `stop` is called. */
-  async function cancelRunning(options: EnqueueOptions = {}) {
-    const hf = await harness().connect({ topics: { ordered: { partitions: 1 } } })
+  async function cancelRunning(options: EnqueueOptions = {}, partitions = 1) {
+    const hf = await harness().connect({ topics: { ordered: { partitions } } })
     const calls: string[] = []
     let stop = (): void => undefined
     const stopped = new Promise<void>((resolve) => (stop = resolve))
@@ -42,6 +42,48 @@ export function cancelledOwnerSuite({ harness, capabilities }: SuiteContext): vo
     expect(calls).toEqual(['old', 'stopped', 'new'])
     expect((await hf.enqueue(sync, 'again', options)).deduplicated).toBe(false)
   })
+
+  /** Resolves once a worker has claimed the job and has either suspended or run it. */
+  const claimed = (hf: Holdfast, id: string) =>
+    retryUntil(async (see) => ['scheduled', 'completed'].includes(see((await hf.get(id))?.state) ?? ''), 'a claim')
+
+  // Guarantees: U1, U4.
+  it.each<[string, EnqueueOptions, EnqueueOptions | null]>([
+    ['a parent that finishes', {}, null],
+    ['another sequence', { sequence: 's' }, { sequence: 't' }],
+    ['another partition', { topic: 'ordered', key: 'a' }, { topic: 'ordered', key: 'b' }],
+  ])('makes a new job with %s wait for the cancelled one', async (_name, ofOld, ofNew) => {
+    const { hf, calls, stop } = await cancelRunning(ofOld, 16)
+    const parent = await hf.enqueue(defineJob('parent'), null, { delay: HOUR })
+    const options = ofNew ?? { after: [parent.id], onParentFailure: 'run' }
+    const next = await hf.enqueue(sync, 'new', { ...options, metadata: { by: 'me' } })
+    await hf.cancel(parent.id)
+    await claimed(hf, next.id)
+    expect(calls).toEqual(['old'])
+    stop()
+    await next.result()
+    expect(calls).toEqual(['old', 'stopped', 'new'])
+    expect(await hf.get(next.id)).toMatchObject({ attempts: 1 })
+    expect((await hf.get(next.id))?.metadata).toEqual({ by: 'me' })
+  })
+
+  // Guarantees: U4.
+  it.each<EnqueueOptions>([{}, { sequence: 's' }, { unique: null, debounce: { key: 'k', wait: 0 } }])(
+    'still waits for the cancelled job after its replacement was cancelled too, with %j',
+    async (options) => {
+      const { hf, old, calls, stop } = await cancelRunning()
+      const second = await hf.enqueue(sync, 'second', { sequence: 't', delay: HOUR })
+      await hf.cancel(second.id)
+      expect(await hf.findByKey(sync, 'k')).toMatchObject([{ id: old.id }])
+      const third = await hf.enqueue(sync, 'third', options)
+      if (options.sequence === undefined) expect(await hf.get(third.id)).toMatchObject({ followUpOf: old.id })
+      else await claimed(hf, third.id)
+      stop()
+      await third.result()
+      expect(calls).toEqual(['old', 'stopped', 'third'])
+      expect(await hf.findByKey(sync, 'k')).toEqual([])
+    },
+  )
 
   it('keeps the delay and the key of the new job', async () => {
     const { hf, old, stop } = await cancelRunning()

@@ -1,6 +1,7 @@
 /** The keys of unique and debounced jobs in the memory store. `deduplication-messages.ts` states the rules. */
 
-import type { Deduplication, JobDefinition, JobId } from '../../../core/job.ts'
+import { type Deduplication, isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
+import { withOrigin } from '../../../core/origin.ts'
 import { isTrigger } from '../../../core/trigger.ts'
 import { canFollowUp, DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
 import { debouncedRunAt } from '../../rules.ts'
@@ -17,6 +18,8 @@ type Debounce = Extract<Deduplication, { readonly kind: 'debounce' }>
 interface KeyHolders {
   owner: JobRow
   followUp: JobRow | null
+  /** The jobs that lost the key while they were being cancelled, oldest first. */
+  replaced: readonly JobId[]
   /**
    * The greatest job id that was applied for each enqueuing client, least recent client first. A resent enqueue with an
    * id up to this one is ignored, so that it cannot overwrite a newer payload.
@@ -63,6 +66,23 @@ export class JobKeys {
     return duplicateOf(newest)
   }
 
+  /** Adds the jobs that a new job replaces to its origin, if it takes over their key. */
+  withReplaced(job: JobDefinition): JobDefinition {
+    const replaces = this.replacedBy(job)
+    return replaces.length === 0 ? job : { ...job, metadata: withOrigin(job.metadata, { replaces }) }
+  }
+
+  private replacedBy(job: JobDefinition): readonly JobId[] {
+    if (job.deduplication?.kind !== 'unique' || canFollowUp(job)) return []
+    const holders = this.holders.get(scopedKey(job, job.deduplication.key))
+    if (holders === undefined) return []
+    return [...this.unfinished(holders.replaced), holders.owner].map(({ definition }) => definition.id)
+  }
+
+  private unfinished(ids: readonly JobId[]): JobRow[] {
+    return ids.flatMap((id) => this.store.jobs.get(id) ?? []).filter(({ state }) => !isTerminal(state))
+  }
+
   /** Gives the key to a new row. Call it before the row is added to its queue, because a follow-up becomes `waiting`. */
   take(row: JobRow, rule: Deduplication, now: number): void {
     const { id } = row.definition
@@ -71,8 +91,9 @@ export class JobKeys {
       this.throttles.set(keyName, { id, expiresAt: now + rule.forMs })
       return
     }
+    const replaced = this.replacedBy(row.definition)
     if (!canFollowUp(row.definition)) this.holders.delete(keyName)
-    const holders = this.holders.get(keyName) ?? { owner: row, followUp: null, senders: new Map() }
+    const holders = this.holders.get(keyName) ?? { owner: row, followUp: null, replaced, senders: new Map() }
     this.holders.set(keyName, holders)
     if (rule.kind === 'debounce') {
       row.debounce(now + rule.waitMs)
@@ -83,12 +104,18 @@ export class JobKeys {
     row.follow(holders.owner.definition.id)
   }
 
-  /** Frees the key of a row that has finished, or passes it to the follow-up. */
+  /** Frees the key of a row that has finished, or passes it to a replaced job or the follow-up. */
   free(row: JobRow, { key }: Deduplication): void {
     const keyName = scopedKey(row.definition, key)
     const holders = this.holders.get(keyName)
     if (holders?.followUp === row) holders.followUp = null
     if (holders?.owner !== row) return
+    const previousOwner = this.unfinished(holders.replaced).pop()
+    if (previousOwner !== undefined) {
+      holders.owner = previousOwner
+      holders.replaced = holders.replaced.filter((id) => id !== previousOwner.definition.id)
+      return
+    }
     const { followUp } = holders
     if (followUp === null) {
       this.holders.delete(keyName)

@@ -9,7 +9,7 @@ import { leaseToken, nextEpochUs } from '../../rules.ts'
 import { ByteLimit } from '../../shared/claim-limits.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, listOf, numberOf, optionalNumber, optionalText, textOf } from '../reply.ts'
-import { type ClaimedDefinition, NEVER, unpackClaimed } from './definition.ts'
+import { type ClaimedDefinition, metadataOf, NEVER, unpackClaimed } from './definition.ts'
 import { parseRun, readTerms, type Terms } from './record.ts'
 
 /** The parts of a lease token that the claim chose. */
@@ -50,7 +50,7 @@ function toClaimedJob(definition: ClaimedDefinition, lease: LeaseDetails): Claim
     timeoutMs: options.timeoutMs ?? null,
     deadlineAt,
     deadlineInMs: deadlineAt === null ? null : deadlineAt - lease.nowMs,
-    metadata: options.metadata ?? null,
+    metadata: metadataOf(options, lease.queue),
     traceId: options.traceId ?? null,
     keepResultMs: options.keepResultMs ?? null,
     waitedMs: Math.max(0, lease.startedAt - (lease.runAt ?? definition.runAt)),

@@ -5,6 +5,7 @@
  */
 
 import type { JobDefinition, Payload } from '../../../core/job.ts'
+import { withOrigin } from '../../../core/origin.ts'
 import { compactBytes } from '../../../core/values/byte-views.ts'
 import { Encoding, Time } from '../../../lua/key-map/records.ts'
 import { type FieldsWith, JOB_FIELD_LIST, JOB_FIELDS, type StoredJob } from '../../protocol/index.ts'
@@ -17,7 +18,12 @@ type Options = Partial<Pick<JobDefinition, FieldsWith<{ redis: object }>>> & {
   /** The job had checkpoints or signals before its first run. `job_signal.lua` may add this flag later. */
   readonly resumed?: true
   readonly deduplication?: StoredJob['deduplication']
+  /** The ids in the queue for `JobOrigin.replaces`. `unique_rules.lua` adds them, and cannot edit the metadata. */
+  readonly replaces?: readonly string[]
 }
+
+export const metadataOf = ({ metadata = null, replaces }: Options, queue: string): JobDefinition['metadata'] =>
+  replaces === undefined ? metadata : withOrigin(metadata, { replaces: replaces.map((id) => `${queue}/${id}`) })
 
 const OPTIONS = JOB_FIELD_LIST.flatMap(([name, { redis }]) =>
   redis === 'separate' ? [] : [{ name: name as keyof Packable, ...redis }],

@@ -20,7 +20,7 @@ import {
   textOf,
 } from '../reply.ts'
 import { BATCH, mapInBatches, type RedisSession, splitJobId } from '../session.ts'
-import { NEVER, unpackDefinition } from './definition.ts'
+import { metadataOf, NEVER, unpackDefinition } from './definition.ts'
 import { parseAttempts, parseFailure, parseRun, type Run, readTerms } from './record.ts'
 
 /** A job and its attempts, read atomically. */
@@ -124,7 +124,7 @@ export function decodeJob({ id, queue, placement }: JobIdentity, reply: readonly
     retry: retryTerms?.retry ?? options.retry ?? null,
     idempotencyKey: options.idempotencyKey ?? null,
     concurrencyKey: options.concurrencyKey ?? null,
-    metadata: options.metadata ?? null,
+    metadata: metadataOf(options, queue),
     traceId: options.traceId ?? null,
     replayOf: options.replayOf ?? null,
     partition: partitionOf(placement),

@@ -12,8 +12,8 @@ import { createdAs, enqueueRow } from '../jobs/enqueue-row.ts'
 import { type FoundRow, readState, writeObject } from '../jobs/row.ts'
 import { isForTopic } from '../limits/enqueue-rate.ts'
 import { atomically, byId, change, groupBy, type Plan, type Row, read, write } from '../plan.ts'
-import { Key, type KeyRow, keyName } from './key.ts'
-import { releaseFollowUps, saveKeys } from './stored-keys.ts'
+import { type Key, type KeyRow, keyName } from './key.ts'
+import { releaseFollowUps, saveKeys, toKeys } from './stored-keys.ts'
 
 export interface DeduplicationOptions {
   readonly mayBeResend: boolean
@@ -78,8 +78,8 @@ function* lockKeys(keyedJobs: readonly KeyedJob[], skipsLocked: boolean): Plan<R
   })
   const busyNames = new Set(busyKeys.map(({ name }) => name))
   const lockedRows = rows.filter(({ name }) => !busyNames.has(name))
-  const keyRows = yield* read<KeyRow>('deduplication_find', lockedRows)
-  return new Map(keyRows.map((row) => [row.name, new Key(row)]))
+  const keys = yield* toKeys(yield* read<KeyRow>('deduplication_find', lockedRows))
+  return new Map(keys.map((key) => [key.row.name, key]))
 }
 
 /** Returns the results of the jobs that an earlier send of this request created. */

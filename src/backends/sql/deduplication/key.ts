@@ -7,6 +7,7 @@
  * the owner has finished.
  */
 import type { Deduplication, JobDefinition, JobId, JobState } from '../../../core/job.ts'
+import { withOrigin } from '../../../core/origin.ts'
 import { isTrigger } from '../../../core/trigger.ts'
 import { canFollowUp, DEBOUNCE_SENDERS_MAX, type DeduplicationKey, type EnqueueResult } from '../../protocol/index.ts'
 import { type DebouncedTimes, debouncedRunAt } from '../../rules.ts'
@@ -53,6 +54,17 @@ type Debounce = Extract<Deduplication, { kind: 'debounce' }>
 /** Each sender (an enqueuing client) with its last applied job id, least recent first. */
 type Senders = readonly (readonly [sender: string, id: JobId])[]
 
+/** The `senders` column also lists the replaced jobs, under a name that no client has. Earlier releases keep them. */
+const REPLACED = '~'
+
+/** Returns the jobs that lost the key while they were being cancelled, oldest first. */
+export function replacedIn({ senders, name }: KeyRow): readonly JobId[] {
+  if (senders?.includes(`"${REPLACED}"`) !== true) return []
+  return (readObject<Senders>(senders, name, 'senders') ?? []).flatMap(([sender, id]) =>
+    sender === REPLACED ? id : [],
+  )
+}
+
 export class Key {
   owner: Holder | null
   followUp: Holder | null
@@ -60,8 +72,16 @@ export class Key {
   readonly released: JobId | null = null
   private expiresAt: number | null
   private senders: Senders
+  /** The stored owner, if it is being cancelled. */
+  private readonly cancelling: Holder | null
+  /** The unfinished jobs that the stored owner has replaced. */
+  private readonly replaced: JobId[]
 
-  constructor(readonly row: KeyRow) {
+  /** `unfinished` says which of `replacedIn(row)` have not finished. */
+  constructor(
+    readonly row: KeyRow,
+    unfinished?: ReadonlySet<JobId>,
+  ) {
     const { owner_id: ownerId, expires_at: expiresAt, now } = row
     const isThrottling = expiresAt !== null && expiresAt > now
     // A throttle key outlives its job, so its owner may be finished or deleted. `refreshStates` reads the real state.
@@ -69,13 +89,22 @@ export class Key {
     this.expiresAt = isThrottling ? expiresAt : null
     this.owner = this.storedHolder(ownerId, row.name.startsWith(THROTTLE_PREFIX) ? throttleOwnerState : row.owner_state)
     this.followUp = this.storedHolder(row.follow_up_id, row.follow_up_state)
+    this.replaced = replacedIn(row).filter((id) => unfinished?.has(id))
+    const previousOwner = this.owner === null ? this.storedHolder(this.replaced.pop() ?? null, 'running') : null
+    const isCancelling = row.owner_is_cancelling === 1 && !row.name.startsWith(THROTTLE_PREFIX)
+    this.cancelling = previousOwner ?? (isCancelling ? this.owner : null)
+    this.owner ??= previousOwner
     // @guard sql-follow-up-takes-over-key
     if (this.owner === null && this.followUp !== null) {
       this.released = this.followUp.id
       this.owner = this.followUp
       this.followUp = null
     }
-    this.senders = this.owner === null ? [] : (readObject<Senders>(row.senders, this.owner.id, 'senders') ?? [])
+    this.senders = this.owner === null ? [] : this.storedSenders(this.owner.id)
+  }
+
+  private storedSenders(id: JobId): Senders {
+    return (readObject<Senders>(this.row.senders, id, 'senders') ?? []).filter(([sender]) => sender !== REPLACED)
   }
 
   private storedHolder(id: JobId | null, state: string | null): Holder | null {
@@ -95,19 +124,25 @@ export class Key {
     if (sameJob !== undefined) return toResult('created', sameJob)
     if (rule.kind === 'debounce') return this.debounce(job, rule, mayBeResend)
     const newestHolder = this.followUp ?? this.owner
-    const isCancelling = newestHolder?.id === this.row.owner_id && this.row.owner_is_cancelling === 1
-    if (rule.kind === 'unique' && isCancelling) {
-      if (canFollowUp(job)) return this.follow(job, rule)
-      this.senders = []
-    } else if (newestHolder !== null) return toResult('deduplicated', newestHolder)
+    if (newestHolder !== null) {
+      if (newestHolder !== this.cancelling) return toResult('deduplicated', newestHolder)
+      return canFollowUp(job) ? this.follow(job, rule, newestHolder.id) : this.takeOver(job, state, newestHolder.id)
+    }
     if (rule.kind === 'throttle') this.expiresAt = this.row.now + rule.forMs
     this.owner = { id: job.id, state, replaceable: null, isNew: true, job }
     return toResult('created', this.owner)
   }
 
+  private takeOver(job: JobDefinition, state: JobState, ownerId: JobId): EnqueueResult {
+    const metadata = withOrigin(job.metadata, { replaces: [...this.replaced, ownerId] })
+    this.senders = []
+    this.owner = { id: job.id, state, replaceable: null, isNew: true, job: { ...job, metadata } }
+    return toResult('created', this.owner)
+  }
+
   /** A key has room for one follow-up, so a later debounced job must be able to replace this job. */
-  private follow(job: JobDefinition, rule: Deduplication): EnqueueResult {
-    const { now, owner_id: followUpOf } = this.row
+  private follow(job: JobDefinition, rule: Deduplication, followUpOf: JobId): EnqueueResult {
+    const { now } = this.row
     const deduplication = { ...rule, followUpOf }
     const replaceable = { createdAt: now, runAt: job.runAt ?? now + job.delayMs }
     this.followUp = { id: job.id, state: 'waiting', replaceable, isNew: true, job: { ...job, deduplication } }
@@ -154,24 +189,24 @@ export class Key {
 
   /** Forgets a new job that the store did not create. */
   withdraw(holder: Holder): void {
-    const { owner_id: ownerId, owner_state: ownerState, owner_is_cancelling: isCancelling, name } = this.row
-    const wasTakenOver = isCancelling === 1 && !name.startsWith(THROTTLE_PREFIX)
-    if (holder === this.owner) this.owner = wasTakenOver ? this.storedHolder(ownerId, ownerState) : null
+    if (holder === this.owner) this.owner = this.cancelling
     this.followUp = null
-    this.senders = readObject<Senders>(this.row.senders, holder.id, 'senders') ?? []
+    this.senders = this.storedSenders(holder.id)
   }
 
   /** The parameters of `deduplication_set`, or null if the key is free. */
   toRow(): Row | null {
-    const { owner, followUp, row } = this
+    const { owner, followUp, cancelling, row } = this
     if (owner === null) return null
+    const replaced = cancelling === null || cancelling === owner ? this.replaced : [...this.replaced, cancelling.id]
+    const senders = [...replaced.map((id) => [REPLACED, id]), ...this.senders]
     return {
       name: row.name,
       owner_id: owner.id,
       follow_up_id: followUp?.id ?? null,
       debounced_id: this.holders.findLast(({ replaceable }) => replaceable !== null)?.id ?? null,
       expires_at: this.expiresAt,
-      senders: this.senders.length === 0 ? null : JSON.stringify(this.senders),
+      senders: senders.length === 0 ? null : JSON.stringify(senders),
     }
   }
 }

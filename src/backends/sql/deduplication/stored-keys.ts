@@ -5,17 +5,24 @@
  * Finishing a job never waits for a key, because the application's transaction may hold its lock. On PostgreSQL such a
  * key is recorded as deferred, and `releaseDeferred` updates it once the lock is free.
  */
-import type { JobDefinition, JobId } from '../../../core/job.ts'
+import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
-import { type JobRow, readObject, type StoredDeduplication } from '../jobs/row.ts'
-import { atomically, change, type Plan, type Row, read } from '../plan.ts'
-import { Key, type KeyRow, keyName } from './key.ts'
+import { type FoundRow, type JobRow, readObject, readState, type StoredDeduplication } from '../jobs/row.ts'
+import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
+import { Key, type KeyRow, keyName, replacedIn } from './key.ts'
 
 const findKeys = (names: readonly string[]): Plan<readonly KeyRow[]> =>
   read<KeyRow>(
     'deduplication_find',
     names.map((name) => ({ name, queue: null })),
   )
+
+/** Builds the keys of locked rows. Only a key that was taken over needs another statement. */
+export function* toKeys(rows: readonly KeyRow[]): Plan<readonly Key[]> {
+  const replaced = yield* read<FoundRow>('job_find', byId(rows.flatMap(replacedIn)))
+  const unfinished = new Set(replaced.flatMap(({ id, state }) => (isTerminal(readState(state, id)) ? [] : id)))
+  return rows.map((row) => new Key(row, unfinished))
+}
 
 /** Releases the follow-ups that have become owners, and returns their ids. They keep their run time. */
 export function* releaseFollowUps(keys: readonly Key[]): Plan<readonly JobId[]> {
@@ -41,7 +48,7 @@ export function* saveKeys(keys: readonly Key[]): Plan<void> {
 
 /** Removes finished jobs from locked keys. Returns the released follow-ups. */
 function* updateKeys(names: readonly string[]): Plan<readonly JobId[]> {
-  const keys = (yield* findKeys(names)).map((row) => new Key(row))
+  const keys = yield* toKeys(yield* findKeys(names))
   const released = yield* releaseFollowUps(keys)
   yield* saveKeys(keys)
   return released

@@ -74,9 +74,11 @@ local function format_sequence(number)
   return cached_text .. DIGITS[ones + 1]
 end
 
--- Collects the writes that create the job at `index`, and returns its `EnqueueCode`.
-local function add_job(batch, queue, index, sequence)
+-- Collects the writes that create the job at `index`, and returns its `EnqueueCode`. `replaced` is the result of
+-- `unique_rules.take`.
+local function add_job(batch, queue, index, sequence, replaced)
   local id, spec, definition = batch.ids[index], batch.specs[index], EnqueueArgs.definition(ARGV, index)
+  if Variant.DEDUPLICATION and replaced then definition = unique_rules.with_replaced(definition, replaced) end
   local writes = batch.writes
   if not spec then
     bulk.add_pair(writes.definitions, id, now_text .. ' ' .. sequence .. Definition.DEFAULT_HEADER_END .. definition)
@@ -153,7 +155,7 @@ local function enqueue_debounced(admission, batch, queue, index)
 end
 
 -- Like `add_job`, and gives the job its unique or throttle key. A key that is still held has an owner that is being
--- cancelled. The job waits for that owner, unless it has parents or a sequence key (`canFollowUp` in the protocol).
+-- cancelled. The job follows that owner, or takes over the key if it has parents or a sequence key (`canFollowUp`).
 local function add_with_key(batch, queue, index, sequence)
   local id, field = batch.ids[index], unique_rules.job_fields[index]
   if unique_rules.newest[field] and not (batch.order and batch.order.sequence_keys[index]) then
@@ -163,8 +165,8 @@ local function add_with_key(batch, queue, index, sequence)
       return debounce_rules.create_unique_follow_up(queue, id, spec, definition, field, sequence)
     end
   end
-  if field then unique_rules.take(id, field, unique_rules.rules[index]) end
-  return add_job(batch, queue, index, sequence)
+  local replaced = field and unique_rules.take(id, field, unique_rules.rules[index])
+  return add_job(batch, queue, index, sequence, replaced)
 end
 
 -- The variant for a batch with unique, throttled or debounced jobs.
