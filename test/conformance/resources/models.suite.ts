@@ -2,7 +2,7 @@
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import type { Claim } from '#dist/src/backends/protocol/index.js'
-import { eventually } from '../../support/event.ts'
+import { eventsOf, eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 import { HeldJobs, times } from './held-jobs.ts'
@@ -19,6 +19,32 @@ export function modelsSuite({ harness }: SuiteContext): void {
     const handlers = [faces, search].map((job) => folder.handler(job, { needs: { gpu: 1 } }, 100))
     expect(await hf.runUntilEmpty({ handlers, resources: { gpu: ['0'] } })).toBe(10)
     expect(folder.loads).toEqual(['faces', 'search', 'faces'])
+  })
+
+  // Guarantees: W17.
+  it('runs an urgent job of another model right after the running job', async () => {
+    let reads = 0
+    const hf = await harness().connect({
+      wrap: (backend) =>
+        over(backend, {
+          call: (type, request) => {
+            if (type === 'queue.front') reads += 1
+            return backend.call(type, request)
+          },
+        }),
+    })
+    const folder = new ModelFolder()
+    await hf.enqueueMany(times(5, { job: faces, input: { until: 'go' } }))
+    const handlers = [search, faces].map((job) => folder.handler(job, { needs: { gpu: 1 } }))
+    const worker = await harness().worker(hf, { handlers, resources: { gpu: ['0'] } })
+    const completed = eventsOf(worker, 'completed')
+    await eventually(async () => (await hf.stats()).counts.running === 1, 'a job runs')
+    await hf.enqueue(search, {}, { priority: 1 })
+    const before = reads
+    await eventually((see) => see(reads) >= before + 2, 'two reads of the front')
+    folder.create('go')
+    await eventually((see) => see(completed.length) === 6, 'all jobs complete')
+    expect(completed.map(({ type }) => type)).toEqual(['faces', 'search', ...times(4, 'faces')])
   })
 
   // Guarantees: W16.

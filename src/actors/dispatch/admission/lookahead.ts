@@ -5,15 +5,10 @@
  * its rate limit token. So the worker reads the front of the queue before a claim in which a slow job could take what
  * an omitted handler needs. A claim that names both handlers needs no read, because the order of the queue decides.
  */
-import type { Reply } from '../../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../../core/clock.ts'
 import { type Amounts, type AnyHandler, amountOf } from './capacity.ts'
+import { type Front, prioritiesOf, readFronts } from './priorities.ts'
 import { checkIntervalMs, type Reservation, type ReservationOptions } from './reservation.ts'
-
-/** Redis reads each job's input along with its type, so the front is short. */
-const FRONT_JOBS = 16
-
-type Front = Reply<'queue.front'>['jobs']
 
 interface Conflict {
   readonly slow: AnyHandler
@@ -106,15 +101,9 @@ export class Lookahead {
 
   async #read(conflicts: readonly Conflict[]): Promise<void> {
     const { env, queues, wake } = this.options
-    const readFront = async (queue: string): Promise<[string, Front]> => {
-      const types = env.handlers.values().flatMap(({ contract }) => (contract.queue === queue ? contract.type : []))
-      // The next claim reports an unavailable store.
-      const reply = await env.backend.ask('queue.front', { queue, types, limit: FRONT_JOBS }).catch(() => null)
-      return [queue, reply?.jobs ?? []]
-    }
     this.#isReading = true
-    const contested = new Set(conflicts.map(({ big }) => big.contract.queue))
-    this.#fronts = new Map(await Promise.all([...contested].map(readFront)))
+    const contested = conflicts.map(({ big }) => big.contract.queue)
+    this.#fronts = await readFronts(env, contested)
     this.#expiresAt = env.clock.monotonic() + checkIntervalMs(queues)
     this.#isReading = false
     if (!this.#isStopped) wake()
@@ -123,10 +112,8 @@ export class Lookahead {
 
 /** Returns how many jobs of `slow` are at least as urgent as the first job of `big`, or null if all of them are. */
 function countStartsBefore(big: AnyHandler, slow: AnyHandler, front: Front): number | null {
-  const prioritiesOf = ({ contract }: AnyHandler): readonly number[] =>
-    front.filter(({ type }) => type === contract.type).map(({ priority }) => priority)
-  const urgency = Math.max(...prioritiesOf(big))
+  const urgency = Math.max(...prioritiesOf(big, front))
   // The jobs behind the front probably have the default priority, unless the front already has a lower one.
   const lowest = Math.min(0, ...front.map(({ priority }) => priority))
-  return urgency > lowest ? prioritiesOf(slow).filter((priority) => priority >= urgency).length : null
+  return urgency > lowest ? prioritiesOf(slow, front).filter((priority) => priority >= urgency).length : null
 }

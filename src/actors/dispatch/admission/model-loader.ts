@@ -2,7 +2,8 @@
  * Loads models for the jobs that wait in the store, so that no job holds a lease or a slot during a load.
  *
  * 1. Claims omit a model that has no idle copy. The store then records that it has skipped the model's jobs.
- * 2. The loader reads the skipped types. A model with such a job is *waiting*.
+ * 2. The loader reads the skipped types. A model with such a job is *waiting*. While handlers compete for the place
+ *    of a model, the loader also reads the priorities of their next jobs.
  * 3. When `model-turns.ts` allows it, the model *books* the resources of one copy, which new attempts then cannot use.
  * 4. Once the running attempts leave room for it, the copy loads, and the next claim names the model.
  */
@@ -14,6 +15,7 @@ import type { JobActor } from '../../attempt/job-actor.ts'
 import type { Model } from '../../pool/model.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type ResourceKey } from './capacity.ts'
 import { ModelState } from './model-turns.ts'
+import { type Front, outranks, readFronts } from './priorities.ts'
 import { checkIntervalMs, type ReservationOptions } from './reservation.ts'
 
 /** All cold peers see the same job. The number of those that load grows by this factor with each load time. */
@@ -45,6 +47,7 @@ export class ModelLoader {
   readonly #waiting = new Map<ModelState, number>()
   readonly #booked = new Set<ModelState>()
   readonly #loading: ModelState[] = []
+  #fronts: ReadonlyMap<string, Front> = new Map()
   #timer: TimerHandle = null
   #isCheckUrgent = false
   #isStopped = false
@@ -100,12 +103,12 @@ export class ModelLoader {
   /** True if the handler's model has its turn, and a job of `other` could evict it. */
   keepsOut(handler: AnyHandler, other: AnyHandler): boolean {
     const state = this.#stateOf(handler)
-    return state !== undefined && this.#isKept(state) && this.#displaces(other, state)
+    return state !== undefined && this.#isKeptFrom(other, state)
   }
 
   /** Returns the part of `free` that a handler may use without evicting a busy model during its turn. */
   availableTo(handler: AnyHandler, free: Amounts): Amounts {
-    const kept = this.#states.filter((state) => this.#displaces(handler, state) && this.#isKept(state))
+    const kept = this.#states.filter((state) => this.#isKeptFrom(handler, state))
     if (kept.length === 0) return free
     return kept.reduce((rest, { footprint, idleCount }) => add(rest, footprint, -idleCount), new Map(free))
   }
@@ -134,7 +137,7 @@ export class ModelLoader {
     }
     // An idle worker claims rarely, so it can afford a check after each claim.
     this.#isCheckUrgent ||= jobs.length === 0 && !more && this.#options.capacity.running === 0
-    if (this.#omitted.size > 0) void this.#check()
+    if (this.#omitted.size > 0 || (this.#timer === null && this.#isContested)) void this.#check()
     return hasFreed
   }
 
@@ -156,13 +159,18 @@ export class ModelLoader {
     const ahead: ModelState[] = []
     for (const [state, earliest] of [...this.#waiting]) {
       if (this.#now < earliest) continue
-      const isBehind = ahead.some((other) => state.rivals.includes(other))
+      const moreUrgent = state.rivals.filter(({ outranked }) => outranked.includes(state))
+      const isBehind =
+        ahead.some((other) => state.rivals.includes(other)) ||
+        moreUrgent.some((rival) => rival.isCold && this.#waiting.has(rival))
       while (this.#booked.has(state) || (!isBehind && this.#tryBook(state))) {
         const free = capacity.free()
         if ([...state.footprint.keys()].some((key) => amountOf(free, key) < 0)) break
         void this.#load(state)
       }
-      if (this.#booked.has(state) || (state.isCold && this.#waiting.has(state))) ahead.push(state)
+      // A model that waits for more urgent jobs may wait indefinitely, so it must not hold up other models.
+      const isNext = state.isCold && this.#waiting.has(state) && moreUrgent.length === 0
+      if (this.#booked.has(state) || isNext) ahead.push(state)
     }
   }
 
@@ -174,7 +182,9 @@ export class ModelLoader {
     const { pendingCount } = state.model
     const isFirst = state.isCold && pendingCount === 0
     const isUseful = isFirst || (capacity.emptySlots > pendingCount && this.#fitsAttempt(state))
-    const isDue = state.isDue(this.#now) && !this.#loading.some((other) => state.rivals.includes(other))
+    // Two bookings of the same device would wait for each other.
+    const isTaken = state.rivals.some((rival) => this.#booked.has(rival) || this.#loading.includes(rival))
+    const isDue = !isTaken && state.isDue(this.#now)
     if (!isDue && !(isUseful && state.hasRoom(capacity.free(), this.#now, this.#hasClaimedJobs))) return false
     this.#booked.add(state)
     add(capacity.booked, state.footprint, 1)
@@ -187,7 +197,7 @@ export class ModelLoader {
     this.#waiting.delete(state)
     this.#checking?.delete(state)
     this.#loading.push(state)
-    const wasCold = state.isCold
+    const [wasCold, previousLoadMs] = [state.isCold, state.model.loadMs]
     const failure = await state.model.addCopy()
     this.#loading.splice(this.#loading.indexOf(state), 1)
     add(capacity.booked, state.footprint, -1)
@@ -195,7 +205,13 @@ export class ModelLoader {
     state.failedLoads = failure === null ? 0 : state.failedLoads + 1
     state.parallelLoads = failure === null ? state.parallelLoads + 1 : 1
     if (failure === null)
-      Object.assign(state, { expectsJobs: true, isUnused: wasCold, changedAt: this.#now, usedAt: this.#now })
+      Object.assign(state, {
+        expectsJobs: true,
+        isUnused: wasCold,
+        changedAt: this.#now,
+        usedAt: this.#now,
+        previousLoadMs,
+      })
     // Another thread or process can usually load a module that has failed once.
     if (failure === null || (state.isCold && state.failedLoads > 1)) this.#report(state, failure)
     else if (state.failedLoads > 1) state.backOff(state.failedLoads - 1, this.#now)
@@ -210,25 +226,33 @@ export class ModelLoader {
     }
   }
 
-  /** The checks continue while a model waits, because another worker may take its job. */
+  /**
+   * The checks continue while a model waits, because another worker may take its job. They also continue while a
+   * model's place is contested, so that an urgent job is found before the next claim passes over it.
+   */
   async #check(): Promise<void> {
     const { env, queues, wake, onChecked } = this.#options
     if (this.#isStopped || this.#checking !== null || (this.#timer !== null && !this.#isCheckUrgent)) return
     env.timers.clear(this.#timer)
-    const states = new Set([...this.#waiting.keys(), ...this.#omitted])
+    const coldRivals = this.#inUse.flatMap(({ rivals }) => rivals.filter((rival) => rival.isCold && rival.needsCopy))
+    const states = new Set([...this.#waiting.keys(), ...this.#omitted, ...coldRivals])
     this.#checking = states
     this.#isCheckUrgent = false
     this.#omitted.clear()
     // The next claim reports an unavailable store.
     const reply = await env.backend.ask('queue.skipped', { queues }).catch(() => null)
+    const skipped = groupBy(reply?.types ?? [], (entry) => env.handlers.get(entry))
+    const withJobs = [...states].filter(({ handlers }) => handlers.some((handler) => skipped.has(handler)))
+    const contested = this.#isStopped ? [] : this.#contestedQueuesOf([...this.#inUse, ...withJobs])
+    this.#setFronts(contested.length === 0 ? new Map() : await readFronts(env, contested))
     this.#checking = null
     if (this.#isStopped) return
-    const skipped = groupBy(reply?.types ?? [], (entry) => env.handlers.get(entry))
     const waited = [...this.#waiting.keys()]
     for (const state of states) {
       state.queues = state.handlers.flatMap((handler) => skipped.get(handler) ?? []).map(({ queue }) => queue)
+      const hasJobs = state.queues.length > 0 || (state.isCold && state.outranked.length > 0)
       if (reply === null) this.#omitted.add(state)
-      else if (reply.types.length >= DEFERRED_TYPES_MAX || state.queues.length > 0) this.#markWaiting(state)
+      else if (reply.types.length >= DEFERRED_TYPES_MAX || hasJobs) this.#markWaiting(state)
       else {
         if (state.failedLoads === 0) Object.assign(state, { vainLoads: 0, notBefore: 0 })
         this.#forget(state)
@@ -236,7 +260,8 @@ export class ModelLoader {
     }
     const onTimer = (): void => {
       this.#timer = null
-      if (this.#omitted.size + this.#waiting.size > 0) void this.#check()
+      if (this.#omitted.size + this.#waiting.size > 0 || this.#isContested) void this.#check()
+      else this.#setFronts(new Map())
     }
     this.#timer = env.timers.set(onTimer, checkIntervalMs(queues))
     this.review()
@@ -245,12 +270,41 @@ export class ModelLoader {
     onChecked()
   }
 
+  get #inUse(): readonly ModelState[] {
+    return this.#states.filter((state) => state.isInUse(this.#now))
+  }
+
+  get #isContested(): boolean {
+    return this.#states.length > 0 && this.#contestedQueuesOf(this.#inUse).length > 0
+  }
+
+  /** Returns the queues of the models that share a queue with a handler which could be waiting for their place. */
+  #contestedQueuesOf(states: readonly ModelState[]): readonly string[] {
+    const { env, queues } = this.#options
+    return states.flatMap((state) => {
+      const own = queues.filter((queue) => state.handlers.some(({ contract }) => contract.queue === queue))
+      const contenders = [
+        ...state.rivals.flatMap((rival) => (rival.isCold || this.#waiting.has(rival) ? rival.handlers : [])),
+        ...(this.#isKept(state) ? env.handlers.values().filter((handler) => this.#displaces(handler, state)) : []),
+      ]
+      return contenders.some(({ contract }) => own.includes(contract.queue)) ? own : []
+    })
+  }
+
+  #setFronts(fronts: ReadonlyMap<string, Front>): void {
+    this.#fronts = fronts
+    for (const state of this.#states)
+      state.outranked = state.rivals.filter((rival) => outranks(state.handlers, rival.handlers, fronts))
+  }
+
   #markWaiting(state: ModelState): void {
     const { env, groupSize } = this.#options
     const isBroken = state.handlers.every((handler) => env.pool?.moduleFailures.blocks(handler))
     if (this.#waiting.has(state) || !state.needsCopy || this.#now < state.notBefore || isBroken) return
     const rank = state.isCold ? Math.max(1, env.random.next() * groupSize()) : 1
-    this.#waiting.set(state, this.#now + (state.model.loadMs * Math.log(rank)) / Math.log(PEER_GROWTH))
+    // This delay extends the turn of a rival, which must not depend on a download.
+    const loadMs = state.rivals.some((rival) => rival.isInUse(this.#now)) ? state.usualLoadMs : state.model.loadMs
+    this.#waiting.set(state, this.#now + (loadMs * Math.log(rank)) / Math.log(PEER_GROWTH))
   }
 
   /** Called when no job waits for the model. */
@@ -283,6 +337,12 @@ export class ModelLoader {
 
   #isKept(state: ModelState): boolean {
     return state.footprint.size > 0 && state.isBusy(this.#now) && this.#now - state.changedAt < state.turnMs
+  }
+
+  /** True if the handler has to wait for the end of the model's turn. */
+  #isKeptFrom(handler: AnyHandler, state: ModelState): boolean {
+    if (!this.#displaces(handler, state) || !this.#isKept(state)) return false
+    return state.isUnused || !outranks([handler], state.handlers, this.#fronts)
   }
 
   #stateOf(handler: AnyHandler): ModelState | undefined {

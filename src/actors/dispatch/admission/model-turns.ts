@@ -3,6 +3,8 @@
  *
  * An idle rival makes room at once. A busy rival keeps its place for one *turn*, so that loading takes a bounded share
  * of the time. After that turn, the model that has waited longest takes its place.
+ *
+ * Turns apply among equal priorities. A model with more urgent jobs ends a rival's turn, and keeps its own place.
  */
 import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
 import { toUnits } from '../../../definitions/resources.ts'
@@ -12,6 +14,8 @@ import { type Amounts, type AnyHandler, add, amountOf } from './capacity.ts'
 /** A turn lasts this many times as long as swapping two models and swapping them back. */
 const TURN_FACTOR = 5
 const TURN_MS_MIN = 1_000
+/** The most that a model's first load counts for, because it may include a download. */
+const FIRST_LOAD_MS_MAX = 1_000
 /** Delays the next load after one that failed or found no job, for example in a paused queue. It doubles each time. */
 const BACKOFF_MS = { first: 1_000, max: 60_000 }
 /** Claims may leave out a throttled queue, so a throttle counts for this long after its expected end. */
@@ -21,6 +25,9 @@ const THROTTLE_GRACE_MS = 5_000
 export class ModelState {
   readonly footprint: Amounts
   rivals: readonly ModelState[] = []
+  /** The rivals whose waiting jobs had a lower priority than this model's at the last check. */
+  outranked: readonly ModelState[] = []
+  previousLoadMs = FIRST_LOAD_MS_MAX
   /** When the model was last loaded for a waiting job, or lost its last copy. */
   changedAt: number
   usedAt: number
@@ -62,14 +69,28 @@ export class ModelState {
     return this.idleCount === 0 && pendingCount < this.parallelLoads && loadedCount + pendingCount < limit
   }
 
+  /** The shorter of the last two loads. A single slow load says little about the next one. */
+  get usualLoadMs(): number {
+    return Math.min(this.model.loadMs, this.previousLoadMs)
+  }
+
   get turnMs(): number {
-    const rivalMs = Math.max(0, ...this.rivals.map(({ model }) => model.loadMs))
-    return Math.max(TURN_MS_MIN, TURN_FACTOR * (this.model.loadMs + rivalMs))
+    const rivalMs = Math.max(0, ...this.rivals.map(({ usualLoadMs }) => usualLoadMs))
+    return Math.max(TURN_MS_MIN, TURN_FACTOR * (this.usualLoadMs + rivalMs))
   }
 
   /** A backlog of other jobs can keep claims from showing that the model has no job, so the expectation expires. */
   isBusy(now: number): boolean {
-    return this.expectsJobs && now - this.usedAt < Math.max(TURN_MS_MIN, this.model.loadMs)
+    return this.expectsJobs && now - this.usedAt < Math.max(TURN_MS_MIN, this.usualLoadMs)
+  }
+
+  isInUse(now: number): boolean {
+    return !this.isCold && (this.model.pinCount > 0 || this.isBusy(now))
+  }
+
+  /** A rival gets one claim after its load. A stream of urgent jobs would otherwise make every such load useless. */
+  endsTurnOf(rival: ModelState): boolean {
+    return this.outranked.includes(rival) && !rival.isUnused
   }
 
   recordThrottles({ jobs, throttled = [] }: ClaimResult, now: number): void {
@@ -102,7 +123,8 @@ export class ModelState {
       const { loadedCount, pinCount } = rival.model
       // A further copy of this model is not worth the last copy of a rival that has had a job recently.
       const keepsOne = hasClaimedJobs(rival) || (!this.isCold && now - rival.usedAt < rival.turnMs)
-      const kept = rival.isBusy(now) ? loadedCount : Math.min(loadedCount, keepsOne ? 1 : 0)
+      const hasTurn = rival.isBusy(now) && !this.endsTurnOf(rival)
+      const kept = hasTurn ? loadedCount : Math.min(loadedCount, keepsOne ? 1 : 0)
       add(room, rival.footprint, -Math.max(0, kept - pinCount))
     }
     return [...this.footprint].every(([key, units]) => units <= amountOf(room, key))
@@ -112,6 +134,10 @@ export class ModelState {
   isDue(now: number): boolean {
     const copies = this.model.loadedCount + this.model.pendingCount
     const isBehind = copies === 0 || this.rivals.some(({ model }) => model.loadedCount > copies + 1)
+    // A booking displaces whichever rival finishes a job first, so priorities decide only if they agree for all rivals.
+    const inUse = this.rivals.filter((rival) => rival.isInUse(now))
+    if (inUse.length > 0 && inUse.every((rival) => this.endsTurnOf(rival))) return isBehind
+    if (inUse.length > 0 && inUse.every(({ outranked }) => outranked.includes(this))) return false
     const loadedAt = this.rivals.flatMap((rival) => (rival.isCold ? [] : rival.changedAt))
     return isBehind && now - Math.max(this.changedAt, ...loadedAt) >= this.turnMs
   }
