@@ -121,3 +121,39 @@ it('explains that a job waits for the holder of a device, and then for its model
   for (const name of ['slow', 'go']) folder.create(name)
   await eventually(() => explains('is loading the module of the faces handler'), 'the load is named')
 })
+
+const TWO_GPUS = { gpu: ['0', '1'] }
+const onGpu = (name: string) => ({ resources: { gpu: [name] } })
+
+it('loads on another device after a failed load, and uses a repaired device again', async () => {
+  const folder = new ModelFolder()
+  await hf.worker({ handlers: [folder.gpuHandler(faces, { idleTimeout: 1 })], resources: TWO_GPUS })
+  await eventually(() => folder.log.includes('teardown faces0'), 'the model is freed')
+  folder.create('dead0')
+  expect(await run(faces)).toMatchObject(onGpu('1'))
+  expect(folder.loads).toEqual(['faces0', 'faces0', 'faces1'])
+  folder.remove('dead0')
+  const outputs = await Promise.all([run(faces, { until: 'go' }), run(faces, { create: 'go' })])
+  expect(outputs).toMatchObject([onGpu('1'), onGpu('0')])
+})
+
+it('starts with a dead device, and lets two models share the healthy one', async () => {
+  const folder = new ModelFolder()
+  folder.create('dead0')
+  const handlers = [faces, search].map((job) => folder.gpuHandler(job, { concurrency: 1 }))
+  await hf.worker({ handlers, resources: TWO_GPUS })
+  const jobs = await hf.enqueueMany(Array.from({ length: 40 }, (_, n) => ({ job: n % 2 ? faces : search, input: {} })))
+  expect(await Promise.all(jobs.map((job) => job.result()))).toMatchObject(Array(40).fill(onGpu('1')))
+  // Without turns, each job would need a load.
+  expect(folder.loads.filter((load) => load.endsWith('1')).length).toBeLessThan(12)
+})
+
+it('fails to start once a module has failed on every device', async () => {
+  const folder = new ModelFolder()
+  for (const name of ['dead0', 'dead1']) folder.create(name)
+  const error = await rejection(
+    hf.worker({ handlers: [folder.gpuHandler(faces)], resources: { gpu: ['0', '0', '1'] } }),
+  )
+  expect(error.code).toBe('HANDLER_MODULE_INVALID')
+  expect(folder.loads).toEqual(['faces0', 'faces1'])
+})

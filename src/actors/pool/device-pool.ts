@@ -4,6 +4,8 @@
  *
  * The dispatcher never starts more attempts than the resources allow. A request therefore has to wait only for threads
  * or processes that hold a resource without using it. The pool ends those, the longest unused first.
+ *
+ * A request can list the devices on which its module has failed to load. It gets those last.
  */
 import {
   fromUnits,
@@ -15,7 +17,7 @@ import {
   toUnits,
 } from '../../definitions/resources.ts'
 
-interface Device {
+export interface Device {
   readonly resource: string
   readonly name: string
 }
@@ -31,8 +33,26 @@ export interface DeviceLease {
   isEnding: boolean
 }
 
+export interface DevicePreference {
+  /** The devices on which the module has failed to load, the latest last. */
+  readonly failed: readonly Device[]
+  /** True if the request waits for a better device, even if a failed one is free. */
+  readonly isStrict: boolean
+}
+
+const ANY_DEVICE: DevicePreference = { failed: [], isStrict: false }
+
+/** A name can be listed several times, and all its entries are the same hardware. */
+export const isSameDevice = (left: Device, right: Device): boolean =>
+  left.resource === right.resource && left.name === right.name
+
+/** Devices with a lower rank are tried first. */
+const rankOf = (device: Device, { failed }: DevicePreference): number =>
+  failed.findLastIndex((other) => isSameDevice(device, other))
+
 interface DeviceRequest {
   readonly needs: Needs
+  readonly preference: DevicePreference
   readonly onGranted: (lease: DeviceLease) => void
 }
 
@@ -80,8 +100,8 @@ export class DevicePool {
   }
 
   /** Calls `onGranted` when the devices are free, possibly at once. Returns a function that withdraws the request. */
-  request(needs: Needs, onGranted: DeviceRequest['onGranted']): () => void {
-    const request = { needs, onGranted }
+  request(needs: Needs, onGranted: DeviceRequest['onGranted'], preference = ANY_DEVICE): () => void {
+    const request = { needs, preference, onGranted }
     this.#requests.add(request)
     this.#assign()
     return () => this.#requests.delete(request)
@@ -89,7 +109,22 @@ export class DevicePool {
 
   /** True if a request would be granted at once, without taking a device from another request. */
   isAvailable(needs: Needs): boolean {
-    return this.#requests.size === 0 && this.#pickFree(needs) !== null
+    return this.#requests.size === 0 && this.#pickFree(needs, ANY_DEVICE) !== null
+  }
+
+  /** Returns how many devices of each resource such a request would refuse, although they are free or about to be. */
+  refusedOf(needs: Needs, preference: DevicePreference): Needs {
+    const refusedCount = (resource: string): number => {
+      const accepted = this.#acceptedOf(resource, needs, preference)
+      return this.#unclaimedOf(resource).filter((device) => !accepted.includes(device)).length
+    }
+    return Object.fromEntries(Object.keys(needs).map((resource) => [resource, refusedCount(resource)]))
+  }
+
+  /** True if `needs` could get a device that is not among `failed`. */
+  hasUntried(needs: Needs, failed: readonly Device[]): boolean {
+    const isUntried = (device: Device): boolean => !failed.some((other) => isSameDevice(device, other))
+    return this.#devices.some((device) => Object.hasOwn(needs, device.resource) && isUntried(device))
   }
 
   /** Records that the holder does not use its devices. `evict` may be called at once. */
@@ -141,21 +176,38 @@ export class DevicePool {
     return this.#devices.filter((device) => !held.has(device))
   }
 
+  /** The devices that are free, or whose holder is about to release them. */
+  #unclaimedOf(resource: string): readonly Device[] {
+    const staying = new Set([...this.#leases].flatMap(({ devices, isEnding }) => (isEnding ? [] : devices)))
+    return this.#devices.filter((device) => device.resource === resource && !staying.has(device))
+  }
+
+  /** A strict request accepts only the best devices, but always as many as it needs. */
+  #acceptedOf(resource: string, needs: Needs, preference: DevicePreference): readonly Device[] {
+    const devices = this.#devices.filter((device) => device.resource === resource)
+    if (!preference.isStrict) return devices
+    const ranks = devices.map((device) => rankOf(device, preference)).sort((left, right) => left - right)
+    const worst = ranks[(needs[resource] ?? 0) - 1] ?? Number.POSITIVE_INFINITY
+    return devices.filter((device) => rankOf(device, preference) <= worst)
+  }
+
   /** Spreads holders over the devices if a name is listed several times. */
-  #pickFree(needs: Needs): readonly Device[] | null {
+  #pickFree(needs: Needs, preference: DevicePreference): readonly Device[] | null {
     const [held, free] = [this.#heldDevices(), this.#freeDevices()]
     const picked: Device[] = []
-    const holdersOf = ({ resource, name }: Device): number =>
-      [...held, ...picked].filter((device) => device.resource === resource && device.name === name).length
+    const holdersOf = (device: Device): number =>
+      [...held, ...picked].filter((other) => isSameDevice(device, other)).length
+    const byPreference = (left: Device, right: Device): number =>
+      rankOf(left, preference) - rankOf(right, preference) || holdersOf(left) - holdersOf(right)
     for (const [resource, count] of Object.entries(needs)) {
       const total = this.#amounts.get(resource)
       if (total !== undefined && unitsIn(this.#leases, resource) + toUnits(count) > total) return null
       if (total !== undefined) continue
+      const accepted = this.#acceptedOf(resource, needs, preference)
       for (let index = 0; index < count; index += 1) {
-        const candidates = free.filter((device) => device.resource === resource && !picked.includes(device))
-        const [leastUsed] = candidates.sort((left, right) => holdersOf(left) - holdersOf(right))
-        if (leastUsed === undefined) return null
-        picked.push(leastUsed)
+        const [best] = free.filter((device) => accepted.includes(device) && !picked.includes(device)).sort(byPreference)
+        if (best === undefined) return null
+        picked.push(best)
       }
     }
     return picked
@@ -164,7 +216,7 @@ export class DevicePool {
   /** The callbacks may call this pool again, so the state is reread after each of them. */
   #assign(): void {
     for (const request of this.#requests) {
-      const devices = this.#pickFree(request.needs)
+      const devices = this.#pickFree(request.needs, request.preference)
       if (devices === null) continue
       const names = Object.keys(request.needs)
         .filter((resource) => this.isDevice(resource))
@@ -175,8 +227,7 @@ export class DevicePool {
       request.onGranted(lease)
     }
     for (const lease of this.#leases) {
-      const isWanted = (): boolean => Object.keys(lease.needs).some((resource) => this.#shortageOf(resource) > 0)
-      if (lease.evict === null || lease.isEnding || !(this.isWithdrawn(lease) || isWanted())) continue
+      if (lease.evict === null || lease.isEnding || !(this.isWithdrawn(lease) || this.#isWanted(lease))) continue
       lease.isEnding = true
       lease.evict()
     }
@@ -189,14 +240,24 @@ export class DevicePool {
     return [...this.#amounts].every(([resource, total]) => unitsIn(this.#leases, resource) <= total)
   }
 
+  #isWanted(lease: DeviceLease): boolean {
+    const isAwaitedBy = ({ needs, preference }: DeviceRequest, device: Device): boolean => {
+      const accepted = this.#acceptedOf(device.resource, needs, preference)
+      const obtainable = this.#unclaimedOf(device.resource).filter((other) => accepted.includes(other))
+      return accepted.includes(device) && obtainable.length < (needs[device.resource] ?? 0)
+    }
+    return (
+      Object.keys(lease.needs).some((resource) => this.#shortageOf(resource) > 0) ||
+      [...this.#requests].some((request) => lease.devices.some((device) => isAwaitedBy(request, device)))
+    )
+  }
+
   /** Returns how much more the requests need than is free or about to become free. */
   #shortageOf(resource: string): number {
     const total = this.#amounts.get(resource)
     if (total !== undefined)
       return unitsIn([...this.#requests, ...[...this.#leases].filter(({ isEnding }) => !isEnding)], resource) - total
     const requested = [...this.#requests].reduce((sum, { needs }) => sum + (needs[resource] ?? 0), 0)
-    if (requested === 0) return 0
-    const staying = new Set([...this.#leases].flatMap(({ devices, isEnding }) => (isEnding ? [] : devices)))
-    return requested - this.#devices.filter((device) => device.resource === resource && !staying.has(device)).length
+    return requested === 0 ? 0 : requested - this.#unclaimedOf(resource).length
   }
 }

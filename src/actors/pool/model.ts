@@ -6,6 +6,8 @@ import type { Needs } from '../../definitions/resources.ts'
 export interface Model {
   /** The devices and amounts that each copy holds until it exits, or null. */
   readonly footprint: Needs | null
+  /** The free devices that the next load would refuse, because the module has just failed to load on them. */
+  readonly refused?: Needs
   /** The maximum number of copies. */
   readonly limit: number
   /** The copies that are idle or run a job. */

@@ -19,7 +19,7 @@ import { DEFAULTS } from '../../core/options/config.ts'
 import { fromCloneable } from '../../core/values/structured-clone.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import type { Needs } from '../../definitions/resources.ts'
-import type { DeviceLease, DevicePool } from './device-pool.ts'
+import { type Device, type DeviceLease, type DevicePool, type DevicePreference, isSameDevice } from './device-pool.ts'
 import type { LostSlots } from './lost-slots.ts'
 import type { Model } from './model.ts'
 import type { ModuleFailures } from './module-failures.ts'
@@ -64,7 +64,7 @@ export interface HostOptions extends Pick<MemberOptions, 'warn'> {
 /** A module that is being loaded. `member` is null while the host waits for devices. */
 interface Load {
   readonly module: number
-  /** True if the load is for jobs that are still in the store. It continues although no run waits for it. */
+  /** True at startup, or for jobs that are still in the store. The load continues although no run waits for it. */
   readonly isAhead: boolean
   member: PoolMember | null
   /** Gives up the wait for devices. */
@@ -95,6 +95,9 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
   readonly #running = new Map<PoolRun, PoolMember>()
   /** The module of a dedicated host. */
   #module = 0
+  /** The devices on which the last load of this module has failed, the latest last. */
+  #failedDevices: readonly Device[] = []
+  #hasLastLoadFailed = false
   #isStopped = false
 
   constructor(options: HostOptions) {
@@ -117,6 +120,19 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
 
   get footprint(): Needs | null {
     return this.#options.footprint
+  }
+
+  get refused(): Needs {
+    return this.#options.devices.refusedOf(this.footprint ?? {}, this.#preference)
+  }
+
+  /**
+   * After a failure, a model without a copy takes another device even from a rival. Other loads may try a failed device
+   * if no better one is free, which is how a repaired device returns to use.
+   */
+  get #preference(): DevicePreference {
+    const isStrict = this.#hasLastLoadFailed && this.loadedCount === 0 && this.#loads.size === 0
+    return { failed: this.#failedDevices, isStrict }
   }
 
   get loadedCount(): number {
@@ -155,7 +171,7 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
 
   /**
    * Loads a module at startup, in `member` or else in a new one. The member then waits for `adopt`, or for another
-   * load. Throws HANDLER_MODULE_INVALID with the path of the file.
+   * load. Throws HANDLER_MODULE_INVALID with the path of the file, once the module has failed on every device.
    */
   async preload(
     module: number,
@@ -163,8 +179,15 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     member: PoolMember | null,
   ): Promise<[PoolMember, setupMs: number | null]> {
     this.#module = module
-    const result = await new Promise<LoadResult>((resolve) => this.#load(module, member, resolve))
+    const failedCount = this.#failedDevices.length
+    const result = await new Promise<LoadResult>((resolve) => this.#load(module, member, resolve, true))
     if (result.problem === null && result.member !== null) return [result.member, result.setupMs ?? null]
+    const { devices, warn } = this.#options
+    const isNewFailure = !this.#isStopped && this.#failedDevices.length > failedCount
+    if (isNewFailure && devices.hasUntried(this.footprint ?? {}, this.#failedDevices)) {
+      warn({ code: 'HANDLER_MODULE_INVALID' }, result.problem ?? '')
+      return this.preload(module, path, null)
+    }
     if (result.error instanceof HoldfastError) throw result.error
     throw new HoldfastError('HANDLER_MODULE_INVALID', result.problem ?? '', { cause: result.error, details: { path } })
   }
@@ -388,22 +411,32 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     const begin = (lease: DeviceLease | null): void =>
       void loadWith(lease).then((result) => {
         this.#loads.delete(load)
+        if (lease !== null && result.member !== null) this.#recordLoad(lease, result.problem !== null)
         if (result.problem !== null && result.member !== null) this.#dismiss(result.member)
         onDone(result)
         this.#announceChange()
       })
+    const preference = this.#preference
     this.#loads.add(load)
     if (isAhead) this.#offerIdle()
     if (this.#isStopped) onDone(STOPPED)
     else if (existing !== null || footprint === null) begin(null)
     else {
-      const withdrawRequest = devices.request(footprint, begin)
+      const withdrawRequest = devices.request(footprint, begin, preference)
       load.withdraw = () => {
         withdrawRequest()
         this.#loads.delete(load)
         if (this.#isStopped) onDone(STOPPED)
       }
     }
+  }
+
+  #recordLoad({ devices, evict, isEnding }: DeviceLease, hasFailed: boolean): void {
+    // A load that was evicted says nothing about its devices.
+    if (isEnding && evict !== null) return
+    const others = this.#failedDevices.filter((failed) => !devices.some((device) => isSameDevice(device, failed)))
+    this.#failedDevices = hasFailed ? [...others, ...devices] : others
+    this.#hasLastLoadFailed = hasFailed
   }
 
   /**

@@ -20,6 +20,19 @@ export class ModelFolder {
     return inThread(job, MODULE, { ...options, env: { FOLDER: this.#path, MODEL: job.type, SETUP_MS: setupMs } })
   }
 
+  /** Needs one GPU, whose name follows the job type in the log. Its `setup` fails while the file `deadNAME` exists. */
+  gpuHandler(job: JobContract, options: ThreadOptions = {}) {
+    return inThread(job, MODULE, {
+      ...options,
+      needs: { gpu: 1 },
+      env: ({ gpu }) => ({ FOLDER: this.#path, MODEL: job.type, GPU: gpu }),
+    })
+  }
+
+  remove(name: string): void {
+    rmSync(join(this.#path, name))
+  }
+
   create(name: string): void {
     appendFileSync(join(this.#path, name), '')
   }

@@ -15,6 +15,7 @@ async function untilExists(name) {
 
 export async function setup() {
   log('setup')
+  if (existsSync(join(FOLDER, `dead${GPU}`))) throw new Error(`GPU ${GPU} is lost`)
   await setTimeout(Number(SETUP_MS))
   if (existsSync(join(FOLDER, 'slow'))) await untilExists('loaded')
   kept.push(Buffer.alloc(Number(SETUP_MB) << 20, 1))

@@ -45,7 +45,7 @@ export class ModelLoader {
   #checking: Set<ModelState> | null = null
   /** The earliest time at which each waiting model may load, in the order in which they began to wait. */
   readonly #waiting = new Map<ModelState, number>()
-  readonly #booked = new Set<ModelState>()
+  readonly #booked = new Map<ModelState, Amounts>()
   readonly #loading: ModelState[] = []
   #fronts: ReadonlyMap<string, Front> = new Map()
   #timer: TimerHandle = null
@@ -65,6 +65,8 @@ export class ModelLoader {
       state.rivals = this.#states.filter((other) => other !== state && keys.some((key) => other.footprint.has(key)))
       state.model.onChange = () => {
         if (state.isCold) state.changedAt = this.#now
+        // The backoff after failed loads is for further copies. `ModuleFailures` delays the first one.
+        if (state.isCold && state.failedLoads > 0) state.notBefore = 0
         this.#isCheckUrgent = true
         if (!this.#isStopped) this.#options.wake()
       }
@@ -163,7 +165,8 @@ export class ModelLoader {
       const isBehind =
         ahead.some((other) => state.rivals.includes(other)) ||
         moreUrgent.some((rival) => rival.isCold && this.#waiting.has(rival))
-      while (this.#booked.has(state) || (!isBehind && this.#tryBook(state))) {
+      while (this.#booked.has(state) || (!isBehind && this.#mayBook(state))) {
+        this.#book(state)
         const free = capacity.free()
         if ([...state.footprint.keys()].some((key) => amountOf(free, key) < 0)) break
         void this.#load(state)
@@ -174,7 +177,7 @@ export class ModelLoader {
     }
   }
 
-  #tryBook(state: ModelState): boolean {
+  #mayBook(state: ModelState): boolean {
     const reserver = this.#claims.reserver()
     // Models that always have jobs would otherwise pass a device back and forth, and starve the reserver.
     if (!state.needsCopy || (reserver !== undefined && this.#displaces(reserver, state))) return false
@@ -185,14 +188,26 @@ export class ModelLoader {
     // Two bookings of the same device would wait for each other.
     const isTaken = state.rivals.some((rival) => this.#booked.has(rival) || this.#loading.includes(rival))
     const isDue = !isTaken && state.isDue(this.#now)
-    if (!isDue && !(isUseful && state.hasRoom(capacity.free(), this.#now, this.#hasClaimedJobs))) return false
-    this.#booked.add(state)
-    add(capacity.booked, state.footprint, 1)
-    return true
+    return isDue || (isUseful && state.hasRoom(capacity.free(), this.#now, this.#hasClaimedJobs))
+  }
+
+  /** Replaces an earlier booking, because the devices that the model refuses can change. */
+  #book(state: ModelState): void {
+    const { loadNeeds } = state
+    this.#unbook(state)
+    this.#booked.set(state, loadNeeds)
+    add(this.#options.capacity.booked, loadNeeds, 1)
+  }
+
+  #unbook(state: ModelState): void {
+    const amounts = this.#booked.get(state)
+    if (amounts !== undefined) add(this.#options.capacity.booked, amounts, -1)
+    this.#booked.delete(state)
   }
 
   async #load(state: ModelState): Promise<void> {
     const { capacity, wake } = this.#options
+    const booked = this.#booked.get(state) as Amounts
     this.#booked.delete(state)
     this.#waiting.delete(state)
     this.#checking?.delete(state)
@@ -200,7 +215,7 @@ export class ModelLoader {
     const [wasCold, previousLoadMs] = [state.isCold, state.model.loadMs]
     const failure = await state.model.addCopy()
     this.#loading.splice(this.#loading.indexOf(state), 1)
-    add(capacity.booked, state.footprint, -1)
+    add(capacity.booked, booked, -1)
     if (this.#isStopped) return
     state.failedLoads = failure === null ? 0 : state.failedLoads + 1
     state.parallelLoads = failure === null ? state.parallelLoads + 1 : 1
@@ -312,7 +327,7 @@ export class ModelLoader {
     state.parallelLoads = 1
     this.#waiting.delete(state)
     this.#checking?.delete(state)
-    if (this.#booked.delete(state)) add(this.#options.capacity.booked, state.footprint, -1)
+    this.#unbook(state)
   }
 
   /** True if a job of the model lacks nothing but a copy. */

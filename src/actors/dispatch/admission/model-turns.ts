@@ -7,9 +7,9 @@
  * Turns apply among equal priorities. A model with more urgent jobs ends a rival's turn, and keeps its own place.
  */
 import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
-import { toUnits } from '../../../definitions/resources.ts'
+import { type Needs, toUnits } from '../../../definitions/resources.ts'
 import type { Model } from '../../pool/model.ts'
-import { type Amounts, type AnyHandler, add, amountOf } from './capacity.ts'
+import { type Amounts, type AnyHandler, add, amountOf, type ResourceKey } from './capacity.ts'
 
 /** A turn lasts this many times as long as swapping two models and swapping them back. */
 const TURN_FACTOR = 5
@@ -20,6 +20,9 @@ const FIRST_LOAD_MS_MAX = 1_000
 const BACKOFF_MS = { first: 1_000, max: 60_000 }
 /** Claims may leave out a throttled queue, so a throttle counts for this long after its expected end. */
 const THROTTLE_GRACE_MS = 5_000
+
+const toAmounts = (needs: Needs): Map<ResourceKey, number> =>
+  new Map(Object.entries(needs).map(([name, amount]) => [name, toUnits(amount)]))
 
 /** What the dispatcher knows about one model. Times are monotonic. */
 export class ModelState {
@@ -50,9 +53,14 @@ export class ModelState {
     readonly handlers: readonly AnyHandler[],
     now: number,
   ) {
-    this.footprint = new Map(Object.entries(model.footprint ?? {}).map(([name, amount]) => [name, toUnits(amount)]))
+    this.footprint = toAmounts(model.footprint ?? {})
     this.changedAt = now
     this.usedAt = now
+  }
+
+  /** What must be free for the next load. The devices that it would refuse count as free, but are of no use to it. */
+  get loadNeeds(): Amounts {
+    return add(toAmounts(this.model.refused ?? {}), this.footprint, 1)
   }
 
   get isCold(): boolean {
@@ -127,7 +135,7 @@ export class ModelState {
       const kept = hasTurn ? loadedCount : Math.min(loadedCount, keepsOne ? 1 : 0)
       add(room, rival.footprint, -Math.max(0, kept - pinCount))
     }
-    return [...this.footprint].every(([key, units]) => units <= amountOf(room, key))
+    return [...this.loadNeeds].every(([key, units]) => units <= amountOf(room, key))
   }
 
   /** True if busy handlers must make room. A loaded model takes copies only from a rival that has more. */
