@@ -45,6 +45,13 @@ function describeFile(module) {
 }
 
 export default class TestReport {
+  /** The default reporter prints the causes only when the whole run has ended. */
+  onTestModuleEnd(module) {
+    const { tests, errors } = describeFile(module)
+    for (const error of errors) console.log(`! ${error}`)
+    for (const { name, state, cause } of tests) if (state === 'failed') console.log(`! ${name}\n    ${cause}`)
+  }
+
   onTestRunEnd(modules, unhandledErrors) {
     const errors = unhandledErrors.map(({ message }) => `unhandled error: ${message}`)
     writeFileSync(process.env.HOLDFAST_TEST_REPORT, JSON.stringify({ files: modules.map(describeFile), errors }))
