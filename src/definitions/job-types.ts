@@ -23,11 +23,25 @@ export type Argument<Actual, Expected> = [Actual] extends [never] ? Actual : Exp
  * The input of `Job`, for a value of type `Given`. The compiler infers `Input` from both the definition and the value,
  * which a union of definitions needs. `Input` alone would therefore accept a value that lacks a field or may be null.
  * The first branch only infers `Input` and `Given`. A condition on `Job` resolves even if the input is generic. The
- * inner condition includes `Input`, because a value of a conditional type can infer `never`.
+ * inner condition includes `Input`, because a value of a conditional type can infer `never`. While `Job` is generic,
+ * every branch accepts an `Input`, so that a class can implement `enqueue` with a plain `input: Input`.
  */
 export type InputFor<Job, Input, Given> = [Job] extends [never]
-  ? Argument<Input, [Given | Input] extends [never] ? Given : unknown>
-  : NoInfer<Accepted<Declared<Job, 'input'>, Given>>
+  ? Argument<Input, [Given | Input] extends [never] ? Given | NoInfer<Input> : unknown>
+  : NoInfer<Accepted<Declared<Job, 'input'>, Given> | GenericInput<Job, Input, Given>>
+
+/** `Accepted` cannot widen a type that contains a type parameter, so the inferred `Input` decides in such code. */
+type GenericInput<Job, Input, Given> =
+  | WhileUndecided<Job, never, Input>
+  | ([Given] extends [object] ? WhileUndecided<Given, Declared<Job, 'input'>, Input> : never)
+
+/**
+ * `never`, unless it depends on a type parameter whether `Left` extends `Right`. Until then it accepts a `Value`, because
+ * the compiler checks an assignment to an indexed access against the constraint of its index.
+ */
+type WhileUndecided<Left, Right, Value> = { readonly key: Value }[([Left] extends [Right] ? 0 : 1) extends 2
+  ? 'key'
+  : never]
 
 /** The return value of a handler of `Job`. `Returned` is inferred from both the definition and the handler. */
 export type ReturnFor<Job, Returned> = [Returned] extends [Accepted<Declared<Job, 'returned'>, Returned>]
@@ -54,12 +68,13 @@ type Nothing = void | null
 
 /**
  * `Expected`, with the parts widened in which `Given` is only less precise: a variable without an annotation has `string`
- * for a literal and an array for a tuple, and a request body is `unknown` until a schema has checked it.
+ * for a literal and an array for a tuple, and a request body is `unknown` until a schema has checked it. The compiler
+ * also types a call such as `new Set()` before it knows the job definition.
  */
 type Widened<Expected, Given> =
   true extends IsUnchecked<Expected, Given>
     ? unknown
-    : Expected extends string | number | boolean
+    : Expected extends string | number | bigint | boolean
       ? Expected | Extract<ReturnType<Expected['valueOf']>, Given>
       : Expected extends (...args: never) => unknown
         ? Expected
@@ -67,7 +82,14 @@ type Widened<Expected, Given> =
           ? number extends Expected['length'] | PartOf<Given, 'length'>
             ? readonly Widened<Item, PartOf<Given, number>>[]
             : WidenedFields<Expected, Given>
-          : WidenedFields<Expected, Given>
+          : WidenedObject<Expected, Given>
+
+type WidenedObject<Expected, Given> =
+  Expected extends ReadonlyMap<infer Key, infer Value>
+    ? ReadonlyMap<Widened<Key, PartOf<ItemOf<Given>, 0>>, Widened<Value, PartOf<ItemOf<Given>, 1>>>
+    : Expected extends ReadonlySet<infer Item>
+      ? ReadonlySet<Widened<Item, ItemOf<Given>>>
+      : WidenedFields<Expected, Given>
 
 type WidenedFields<Expected, Given> = {
   readonly [Key in keyof Expected]: Widened<Expected[Key], PartOf<Given, Key>> | Extract<undefined, Expected[Key]>
@@ -90,3 +112,5 @@ type IsUnchecked<Expected, Given> = unknown extends Given
 
 /** The type of a field or item, in the members of a union that have it. */
 type PartOf<Value, Key> = Value extends object ? Value[Key & keyof Value] : never
+
+type ItemOf<Value> = Value extends Iterable<infer Item> ? Item : never

@@ -33,6 +33,9 @@ const digest = defineJob<{ mails: Mail[] }, Mail>('digest')
 const byName = defineJob<Record<string, Mail>>('by-name')
 const resize = defineJob<{ fit: 'cover' | 'fill'; size: [number, number]; note?: string }>('resize')
 const paint = defineJob<{ color: 'red' | 'blue' }, { status: 'ok' }>('paint')
+const crawl = defineJob<{ seen: Set<string> }, { seen: Set<string> }>('crawl')
+const notify = defineJob<{ via: Set<'mail' | 'sms'>; flags?: Map<string, 'on' | 'off'>; shard?: 1n | 2n }>('notify')
+const outbox = defineJob<Map<string, Set<Mail>>>('outbox')
 const sent = defineEvent<Mail>('sent')
 const inbox = defineEntity<number, { add: Mail }, { add: Mail }>('inbox', { initial: () => 0 })
 const jobs = { mail, digest }
@@ -77,6 +80,25 @@ export function rejectsWrongValues(): void {
   hf.enqueue(paint, { color: 'green' })
   // @ts-expect-error the input does not match the type argument
   hf.enqueue<Mail, Mail>('mail', partial)
+  // @ts-expect-error the items of the set are wrong
+  hf.enqueue(crawl, { seen: new Set([1]) })
+  // @ts-expect-error an array is not a set
+  hf.enqueue(crawl, { seen: ['a'] })
+  // @ts-expect-error a map is not a set
+  hf.enqueue(crawl, { seen: new Map<string, string>() })
+  // @ts-expect-error the keys of the map are wrong
+  hf.enqueue(outbox, new Map([[1, new Set([good])]]))
+  // @ts-expect-error a field is missing in a set in a map
+  hf.enqueue(outbox, new Map([['a', new Set([partial])]]))
+}
+
+export function rejectsWrongGenericValues<In>(job: JobContract<In>, list: JobContract<In[]>, input?: In): void {
+  // @ts-expect-error the input may be undefined
+  hf.enqueue(job, input)
+  // @ts-expect-error the input is unrelated
+  hf.enqueue(job, good)
+  // @ts-expect-error the items are unrelated
+  hf.enqueue(list, [good])
 }
 
 export function checksEveryCall(): void {
@@ -182,7 +204,45 @@ export function acceptsCorrectValues(mails: readonly Mail[], note: string | unde
   handle(defineJob<Mail, undefined>('undefined'), async (): Promise<void> => {})
 }
 
+export function acceptsCollections(): void {
+  const seen = new Set()
+  const sharded = { via: new Set(['sms']), shard: 1n }
+  hf.enqueue(crawl, { seen: new Set() })
+  hf.enqueue(crawl, { seen })
+  hf.enqueue(notify, { via: new Set(['mail']), flags: new Map([['beta', 'on']]) })
+  hf.enqueue(notify, { via: new Set(), flags: new Map() })
+  hf.enqueue(notify, sharded)
+  hf.enqueue(outbox, new Map([['a', new Set()]]))
+  hf.enqueue(defineJob<{ at: ReadonlySet<[number, number]> | null }>('pairs'), { at: new Set([[1, 2]]) })
+  hf.enqueue(defineJob<Record<string, Set<string>>>('groups'), Object.fromEntries([['a', new Set()]]))
+  hf.enqueue(defineJob<{ rows: string[][] }>('rows'), { rows: Array.from({ length: 2 }, () => []) })
+  hf.enqueueTx(tx, crawl, { seen: new Set() })
+  hf.schedule('id', crawl, { seen: new Set() }, options)
+  ctx.enqueue(crawl, { seen: new Set() })
+  ctx.invoke('name', crawl, { seen: new Set() })
+  ctx.invokeMany('name', crawl, [{ seen: new Set() }])
+  handle(crawl, async () => ({ seen: new Set() }))
+  handle(crawl, (_input) => ({ seen: new Set() }))
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: applications declare their decorators like this
+type Any = any
+type AnyJob<In, Out> = JobContract<In, Any, Out, Any> | string
+
+export declare class ClientDecorator implements Pick<Holdfast, 'enqueue' | 'enqueueTx' | 'schedule'> {
+  enqueue<In, Out>(job: AnyJob<In, Out>, input: In, options?: EnqueueOptions): Promise<Any>
+  enqueueTx<In, Out>(transaction: Transaction, job: AnyJob<In, Out>, input: In): Promise<Any>
+  schedule<In, Out>(id: string, job: AnyJob<In, Out>, input: In): Promise<Any>
+}
+
+export declare class ContextDecorator implements Pick<JobContext, 'enqueue' | 'invoke' | 'invokeMany'> {
+  enqueue<In>(job: AnyJob<In, Any>, input: In): Promise<Any>
+  invoke<In, Out>(name: string, job: AnyJob<In, Out>, input: In): Promise<Any>
+  invokeMany<In, Out>(name: string, job: AnyJob<In, Out>, inputs: readonly In[]): Promise<Any>
+}
+
 export const wrappers = [
+  <In>(job: JobContract<{ seen: Set<In> }>) => hf.enqueue(job, { seen: new Set() }),
   <In, Out>(job: JobContract<In, In, Out>, input: In): Promise<JobHandle<Out>> => hf.enqueue(job, input),
   <In, Job extends JobContract<In>>(job: Job, input: In) => hf.enqueue(job, input),
   <In>(job: JobContract<In> | string, input: In) => ctx.enqueue(job, input),
