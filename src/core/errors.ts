@@ -183,7 +183,7 @@ export class PermanentError extends Error {
  * Throw this from a handler to retry after `delay` instead of the retry policy's backoff. `delay` is a duration, a
  * Date, or the raw value of a `Retry-After` header (seconds or a date). If `delay` is null, the retry policy chooses
  * the delay. The attempt still counts towards `maxAttempts`. To wait without using an attempt, throw `Snooze` or
- * `RateLimited`.
+ * `RateLimited`. The default `message` is that of `cause`.
  */
 export class RetryAfter extends Error {
   /** The delay before the retry. An empty string means that the retry policy chooses the delay. */
@@ -194,10 +194,19 @@ export class RetryAfter extends Error {
     options: { readonly message?: string | Unset; readonly cause?: unknown } = {},
   ) {
     const text = types.isDate(delay) ? dateText(delay) : (delay ?? '')
-    super(options.message ?? (text === '' ? 'retry later' : `retry after ${String(text)}`), causeOf(options))
+    const reason = options.message === undefined ? messageIn(options.cause) : undefined
+    super(options.message ?? reason ?? (text === '' ? 'retry later' : `retry after ${String(text)}`), causeOf(options))
     this.name = 'RetryAfter'
     this.delay = text
+    // A message such as `VALIDATION_FAILED: …` would otherwise set the code, and with it prevent the retry.
+    if (reason !== undefined)
+      Object.defineProperty(this, 'code', { value: 'HANDLER_ERROR', writable: true, configurable: true })
   }
+}
+
+function messageIn(cause: unknown): string | undefined {
+  const message: unknown = typeof cause === 'string' ? cause : Reflect.get(Object(cause), 'message')
+  return typeof message === 'string' && message !== '' ? message : undefined
 }
 
 /** Returns the options for `Error`, which would create a `cause` property even for an undefined cause. */

@@ -102,6 +102,8 @@ function messageOf(
   { cause, errors = [] }: Pick<Failure, 'cause' | 'errors'>,
 ): string {
   const ownMessage = typeof rawMessage === 'string' ? rawMessage : ''
+  // A `RetryAfter` repeats the message of its cause, which has been extended in the same way.
+  if (GENERIC_MESSAGES.has(ownMessage) && cause?.message.startsWith(`${ownMessage}: `)) return cause.message
   const inner = cause !== undefined && GENERIC_MESSAGES.has(ownMessage) ? [cause] : errors
   const reasons = new Set(inner.map(({ message }) => message).filter((reason) => !ownMessage.includes(reason)))
   return [ownMessage, [...reasons].join('; ')].filter((part) => part !== '').join(': ') || describe(thrown)

@@ -123,6 +123,21 @@ describe('a failure', () => {
     })
   })
 
+  it('gives RetryAfter the message of its cause, but not its code', () => {
+    const failureWith = (cause: unknown) => toFailure(new RetryAfter(450, { cause }), Number)
+    const fetchError = new TypeError('fetch failed', { cause: new Error('connection refused') })
+    const causes = [new Error('quota exceeded'), 'busy', { message: 'slow down' }, fetchError, new Error(), null]
+    expect(causes.map((cause) => failureWith(cause).message)).toEqual([
+      'quota exceeded',
+      'busy',
+      'slow down',
+      'fetch failed: connection refused',
+      'retry after 450',
+      'retry after 450',
+    ])
+    expect(failureWith(new Error('VALIDATION_FAILED: no'))).toMatchObject({ code: 'HANDLER_ERROR', retryAfterMs: 450 })
+  })
+
   it('parses every form of the Retry-After header, or reports no delay', () => {
     const now = Date.UTC(2026, 9, 21, 7, 28)
     const clock = { now: () => now, monotonic: () => 0 }
