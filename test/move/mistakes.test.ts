@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
-import { migrate } from 'holdfast'
+import { defineJob, handle, migrate, PermanentError } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { findProblems } from '#dist/src/move/checks.js'
 import { moveStore } from '#dist/src/move/move.js'
@@ -55,6 +55,33 @@ test('refuses a mistyped path, schema, Redis database or namespace', async () =>
   expect([existsSync(path), await schemasNamed('typo')]).toEqual([false, []])
   expect(await move(`${redis.url}/1`, to)).toMatch(/exit 1.*is empty/)
   expect(await move(await newSource(), to, '--namespace', 'typo')).toMatch(/exit 1.*'typo' of .* is empty/)
+})
+
+test('moves every name and text that can contain NUL to PostgreSQL', async () => {
+  const [from, to, text] = [`sqlite:${newPath()}`, inSchema('nul'), 'a\0b']
+  const job = defineJob<string>('odd')
+  const handlers = [
+    handle(job, async (input, ctx) => {
+      ctx.log.info(text, { [text]: text })
+      await ctx.step(text, () => Promise.all([ctx.progress(text), ctx.emit(text)]))
+      if (input === 'fail') throw new PermanentError(text, { code: text })
+      return ctx.waitFor(`${text}!`, { timeout: '1h' })
+    }),
+  ]
+  const ids = await withClient(from, async (hf) => {
+    const options = { metadata: { [text]: text } }
+    const jobs = await Promise.all(['fail', text].map((input) => hf.enqueue(job, input, options)))
+    await hf.runUntilEmpty({ handlers })
+    for (const { id } of jobs) await hf.signal(id, text, text)
+    await hf.schedule('nightly', job, text, { every: '1d', ...options })
+    await hf.stream('log').publish('line', text)
+    return jobs.map(({ id }) => id)
+  })
+  expect(await move(from, to)).toMatch(/^exit 0/)
+  await withClient(to, async (hf) => {
+    for (const id of ids) expect((await hf.explain(id))?.steps?.unawaited).toMatchObject([{ name: text }])
+    expect(await hf.signal(ids[1] ?? '', `${text}!`)).toBe('delivered')
+  })
 })
 
 test('a dry run creates no file, table or mark, and predicts the result', async () => {

@@ -19,6 +19,7 @@ import { valueText } from '../sql/jobs/row.ts'
 import type { Row } from '../sql/plan.ts'
 import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
 import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
+import { toPostgresName } from '../sql/steps/signal-names.ts'
 import { arrayLiteral } from './connection/array-literal.ts'
 import { BinaryArray, type Elements } from './connection/binary-array.ts'
 import type { Prepared, RowMode } from './connection/database.ts'
@@ -54,6 +55,7 @@ const NAMED_PARAMETER = /(?<![:\w']):([a-z_]+)/g
 /** The declared types that are not sent as a SQL type of the same name. `value` is a payload (see `valueText`). */
 const SQL_TYPES: Readonly<Record<string, string>> = {
   json: 'text',
+  signal_name: 'text',
   value: 'text',
   value_json: 'text',
   value_bytes: 'bytea',
@@ -156,6 +158,7 @@ const isJson = (value: unknown): boolean => typeof value === 'string' && value !
 function encode(value: unknown, type: string): unknown {
   if (value === null || value === undefined) return null
   if (type === 'value') return valueText(value as Payload)
+  if (type === 'signal_name') return toPostgresName(value as string)
   if (type === 'value_json') return isJson(value) ? value : null
   if (type === 'value_bytes') return isJson(value) ? null : value || NO_BYTES
   return type === 'bigint' && typeof value === 'number' ? Math.round(value) : value

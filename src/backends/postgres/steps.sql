@@ -147,7 +147,7 @@ CROSS JOIN LATERAL (
 
 -- name: signal_add
 -- Stores a signal for a job. If `wakes` is set, the suspended job is also queued.
---! rows: seq bigint, number integer, key text, name text, value value, wakes integer
+--! rows: seq bigint, number integer, key text, name signal_name, value value, wakes integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 new_signals AS MATERIALIZED (
   SELECT *
@@ -222,7 +222,7 @@ FOR NO KEY UPDATE OF archive
 
 -- name: signal_keep
 -- Stores a signal under a failed job, whose replay will inherit it.
---! rows: id text, number integer, key text, name text, value value
+--! rows: id text, number integer, key text, name signal_name, value value
 UPDATE holdfast.archive AS archive
 SET steps = (
   coalesce(archive.steps::jsonb, '[]') || jsonb_build_object(

@@ -37,6 +37,30 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       expect((await hf.steps(id)).map(({ name }) => name)).toEqual(['start', 'paid:0'])
     })
 
+    it('stores and delivers signals whose names contain NUL', async () => {
+      const hf = await harness().connect()
+      const names = ['a\0b', 'a\\u0000b', '\0']
+      let isBroken = true
+      const handlers = [
+        handle(order, async (_count, ctx) => {
+          if (isBroken) throw new PermanentError('bug')
+          const values: unknown[] = []
+          for (const name of names) values.push(await ctx.waitFor(name, { timeout: '1h' }))
+          return values
+        }),
+      ]
+      const { id } = await hf.enqueue(order, 0)
+      await hf.signal(id, 'a\\u0000b', 'queued')
+      await hf.runUntilEmpty({ handlers })
+      await hf.signal(id, 'a\0b', 'dead')
+      isBroken = false
+      const replay = await hf.replay(id)
+      await hf.runUntilEmpty({ handlers })
+      expect(await hf.signal(id, '\0', 'suspended')).toBe('delivered')
+      await hf.runUntilEmpty({ handlers })
+      expect(await replay.result({ timeout: 0 })).toEqual(['dead', 'queued', 'suspended'])
+    })
+
     it.each([{}, { resume: true }, { fromStep: 'start', queue: 'other' }, { resume: true, once: true }])(
       'keeps a signal for a replay with %o, and forwards a later one',
       async (options) => {

@@ -38,6 +38,7 @@ import {
 import { findHolders } from '../sequences/holds.ts'
 import { holdAndAdvance, isSequenced } from '../sequences/sequences.ts'
 import { unlessLocked } from '../skip-locked.ts'
+import { readSignalName } from '../steps/signal-names.ts'
 import { markNotified, removeCompletedParents } from './release.ts'
 
 /**
@@ -142,7 +143,7 @@ function* signalsOfCompleting(
     .filter(({ id, to }) => to === 'completed' && rows.get(id)?.signals !== null)
     .map(({ id }, query) => ({ query, id }))
   const found = yield* read<{ query: number; name: string }>('signal_list', queries)
-  const signals = found.map(({ query, name }) => ({ id: queries[query]?.id ?? '', name }))
+  const signals = found.map(({ query, name }) => ({ id: queries[query]?.id ?? '', name: readSignalName(name) }))
   return groupBy(signals, ({ id }) => id)
 }
 

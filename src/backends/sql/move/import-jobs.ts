@@ -20,10 +20,10 @@ interface Numbered {
 
 export async function importJobs(db: Writer, records: readonly MovedJob[], queues: ImportedQueues): Promise<void> {
   const seqs = await db.numberJobs(records.map(({ position = 0 }) => position))
-  const jobs = records.map((job, index) => ({ job, seq: seqs[index] ?? 0, history: historyOf(job) }))
+  const isPostgres = db.dialect === 'postgres'
+  const jobs = records.map((job, index) => ({ job, seq: seqs[index] ?? 0, history: historyOf(job, isPostgres) }))
   const unfinished = jobs.filter(({ job }) => !isTerminal(job.state))
   const finished = jobs.filter(({ job }) => isTerminal(job.state))
-  const isPostgres = db.dialect === 'postgres'
   await db.insert(
     'job',
     unfinished.map((each) => unfinishedRow(each, queues.get(each.job.queue)?.fair === true)),

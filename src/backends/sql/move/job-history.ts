@@ -2,12 +2,14 @@
  * Converts between a moved job and its attempts, log lines, checkpoints and signals. They are rows of their own tables,
  * except that PostgreSQL keeps those of an archived job in three JSON columns.
  */
+
 import type { Payload } from '../../../core/job.ts'
 import type { MovedJob } from '../../protocol/index.ts'
 import { buildHistory } from '../jobs/read.ts'
 import { type AttemptRow, type JobRow, readObject, readPayload, valueText, writeObject } from '../jobs/row.ts'
 import { groupBy, type Row } from '../plan.ts'
 import { DIGEST_KEY, digestKey, REPLAY_KEY, unnamedKey } from '../steps/checkpoints.ts'
+import { readSignalName, toPostgresName } from '../steps/signal-names.ts'
 import { packed, type Reader, STEP_BITS, type Writer } from './tables.ts'
 
 type LogRow = Readonly<{ lease_epoch: number; number: number; line: string }>
@@ -103,7 +105,7 @@ export function historyFields(job: HistoryOwner, { attempts, logs, steps, signal
   const received = signals.filter(({ number }) => number > 0)
   const count = job.signals ?? received.at(-1)?.number ?? 0
   const pending = received.flatMap(({ number, at, name, value }) =>
-    name === null ? [] : { number, at, name, value: readPayload(value, id, 'value') },
+    name === null ? [] : { number, at, name: readSignalName(name), value: readPayload(value, id, 'value') },
   )
   return {
     ...(history.length > 0 && { history }),
@@ -123,7 +125,7 @@ function digestOf({ number, key }: SignalRow): readonly string[] {
   return [(key.startsWith(DIGEST_KEY) ? key : digestKey(key)).slice(DIGEST_KEY.length)]
 }
 
-export function historyOf(job: MovedJob): History {
+export function historyOf(job: MovedJob, isPostgres: boolean): History {
   const { history = [], logs = [], steps = [] } = job
   return {
     attempts: history
@@ -140,7 +142,7 @@ export function historyOf(job: MovedJob): History {
       })),
     logs: logs.map(({ leaseEpoch, number, text }) => ({ lease_epoch: leaseEpoch, number, line: text })),
     steps,
-    signals: signalRows(job),
+    signals: signalRows(job).map((row) => (isPostgres && row.name ? { ...row, name: toPostgresName(row.name) } : row)),
   }
 }
 

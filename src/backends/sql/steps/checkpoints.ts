@@ -21,6 +21,7 @@ import {
 } from '../../protocol/index.ts'
 import { type FoundRow, readObject, readPayload } from '../jobs/row.ts'
 import { atomically, byId, change, defer, groupBy, type Plan, type Row, read, write } from '../plan.ts'
+import { readSignalName } from './signal-names.ts'
 
 /** Must run in the transaction of the job update that locked the job. */
 export function* addSteps(updates: readonly (LeaseRef & JobUpdate)[]): Plan<void> {
@@ -142,7 +143,7 @@ function toJobSteps(
     signals: signals.map(({ number, at, name, value }) => ({
       number,
       at,
-      name,
+      name: readSignalName(name),
       value: readPayload(value, id, 'value'),
     })),
     signalCount,
