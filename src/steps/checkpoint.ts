@@ -26,10 +26,12 @@ export interface StepHead {
   /** The name of the awaited signal, if it differs from the name of the wait. */
   readonly signal?: string
   /**
-   * Set only in a checkpoint that follows the start of a wait: true if the wait has lost a race, false if it is awaited
-   * again.
+   * Set in a checkpoint that follows the start of a wait: true if the wait has lost a race, false if it is awaited
+   * again. Also true in a start with `isReopened`.
    */
   readonly lost?: boolean
+  /** Set in the start of a wait that timed out in the source of a replay. It accepts a value that has arrived since. */
+  readonly isReopened?: true
   /** Set in the checkpoint that holds the URL of a callback. */
   readonly callback?: { readonly signal: string; readonly until: number }
   /** Set in every checkpoint of the kind `invoke`. */
@@ -110,7 +112,7 @@ export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepReco
     const head = headOf(step)
     const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null } = head
     const { subJobs, isEnqueued } = head
-    const outcome = lost === true ? 'lost' : storedOutcome
+    const outcome = head.isReopened ? 'timed_out' : lost === true ? 'lost' : storedOutcome
     const waitStartedAt = waitStarts.get(name)
     const { number } = step
     // A checkpoint that only repeats the start of an open wait must not move its start time.

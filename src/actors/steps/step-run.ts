@@ -505,6 +505,7 @@ export class StepRun implements RunningSteps {
   ): Pick<OpenWait, 'endsAt' | 'until'> {
     const endingAt = (until: number) => ({ endsAt: this.#checkpoints.time.monotonicAt(until), until })
     const begin = earlier?.begin ?? null
+    if (begin?.head.isReopened) return endingAt(this.#checkpoints.time.seenMs)
     // A duration that began while the store's clock was ahead begins again.
     const horizon = clockHorizon(this.#checkpoints.time.seenMs, this.#owner.env.clock)
     const isRestarted = begin?.head.spanMs !== undefined && begin.step.at > horizon

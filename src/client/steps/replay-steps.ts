@@ -26,6 +26,7 @@ import { SUB_JOBS_SIGNAL_PREFIX, storedCalls } from '../../steps/sub-jobs.ts'
 import { COPIED_EPOCH } from '../../steps/waterfall.ts'
 import { ProgressReader, type ResumeContext } from '../subjobs/replay-progress.ts'
 import { applyAfterHook } from './after-hook.ts'
+import { reopenTimedOutWaits } from './late-values.ts'
 import { warnOfStaleResults } from './replay-warnings.ts'
 import { belongsToKeys, mayHaveUsedKeys, withKeysOf } from './reused-keys.ts'
 
@@ -73,7 +74,8 @@ export async function inheritedSteps(
   // Receipts record the enqueues inside a step. A replay with new keys cannot use them.
   const isUsable = (head: StepHead): boolean => !isReceipts(head) || (reuseKeys && belongsToKeys(head))
   const checkpoints = (await readSteps(source, backend)).filter((step) => isUsable(headOf(step)))
-  const selected = fromStep === undefined ? succeededSteps(checkpoints) : stepsBefore(checkpoints, fromStep)
+  const selected =
+    fromStep === undefined ? reopenTimedOutWaits(succeededSteps(checkpoints)) : stepsBefore(checkpoints, fromStep)
   const heads = checkpoints.map(headOf).filter((head) => !isReceipts(head))
   if (isResumed) warnOfStaleResults(source, heads, 'input' in options, context.warn)
   const reader = new ProgressReader(context, async (subJob) => {
@@ -107,7 +109,9 @@ async function withSignals(
 /** Drops failed steps and unfinished waits, so that the replay runs them again. Keeps the start of every `invoke`. */
 function succeededSteps(checkpoints: readonly StoredCheckpoint[]): readonly StoredCheckpoint[] {
   const heads = checkpoints.map(headOf)
-  const finished = new Set(heads.flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
+  const finished = new Set(
+    heads.flatMap(({ name, outcome, isReopened }) => (outcome === 'open' && !isReopened ? [] : [name])),
+  )
   return checkpoints.filter((_, index) => {
     const head = heads[index]
     return head !== undefined && head.outcome !== 'failed' && (finished.has(head.name) || head.kind === 'invoke')
