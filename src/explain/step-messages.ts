@@ -73,9 +73,9 @@ export function stepAdvice(
   if (steps.fatal !== null)
     return `Fix the cause, then replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
   if (steps.failedSubJob !== undefined)
-    return `Check why the sub-job ${steps.failedSubJob.id} failed (holdfast explain ${steps.failedSubJob.id}). Fix the cause, then resume this job, which skips its completed steps and sub-jobs (holdfast replay ${id} --resume).`
+    return `Check why the sub-job ${steps.failedSubJob.id} failed (holdfast explain ${steps.failedSubJob.id}). Fix the cause, then resume this job, which skips its completed steps and sub-jobs (holdfast replay ${id} --resume --reuse-keys).`
   if (state === 'dlq' && steps.done > 0)
-    return `${defaultAdvice ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume).`.trim()
+    return `${defaultAdvice ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume --reuse-keys).`.trim()
   const awaited = awaitedSignals(steps)
   if (state !== 'scheduled' || awaited[0] === undefined) return defaultAdvice
   const approval = awaited.find(isApprovalSignal)

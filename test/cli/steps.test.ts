@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { connect } from 'holdfast'
 import { afterAll, expect, it } from 'vitest'
+import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, temporaryFolder } from '../support/cli.ts'
 import { runFailedTrip } from '../support/saga.ts'
 import { silent } from '../support/silent.ts'
@@ -69,6 +70,20 @@ it('names the step that dead-lettered a job, and replays from a step', async () 
   expect((await holdfast('replay', id, '--from-step', 'chrage')).stderr).toMatch(/it has look up, reserve:0/)
   expect(await holdfast('replay', id, '--from-step', 'look up', '--resume')).toMatchObject({ code: 2 })
 })
+
+it('warns on a terminal before a resume gets new keys, unless a flag decides', async () => {
+  const id = await stepped(hf, 'declined')
+  const resumeOnTerminal = async (...flags: string[]): Promise<string> => {
+    let printed = ''
+    const terminal = { isTTY: true, write: (text: string) => (printed += text) }
+    const io = { env: { HOLDFAST_URL: url }, stdout: terminal, stderr: terminal }
+    expect(await dispatch(['replay', id, '--resume', ...flags], io)).toBe(0)
+    return printed
+  }
+  expect(await resumeOnTerminal()).toMatch(/new idempotency keys.*starting in 8 s.*--reuse-keys/s)
+  for (const flag of ['--reuse-keys', '--new-keys']) expect(await resumeOnTerminal(flag)).not.toContain('starting in')
+  expect(await holdfast('replay', id, '--resume', '--reuse-keys', '--new-keys')).toMatchObject({ code: 2 })
+}, 30_000)
 
 it('warns when a replay skips steps after a failure hook, and advises against it', async () => {
   const id = await runFailedTrip(hf)

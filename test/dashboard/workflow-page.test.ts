@@ -55,7 +55,9 @@ test('offers a full replay after a failure hook, and warns before it skips steps
   await press('Replay remaining steps…')
   expect(await warning.innerText()).toContain('triggered a failure hook')
   expect((await hf.stats('trips')).total).toBe(1)
+  const request = page.waitForRequest('**/replay')
   await press('Skip completed steps')
+  expect((await request).postDataJSON()).toMatchObject({ resume: true, reuseKeys: true })
   await page.getByText('Copied from the original job').waitFor()
 })
 
@@ -70,6 +72,32 @@ test('offers to resume a dead letter without a hook, even if only some sub-jobs 
   await hf.runUntilEmpty({ handlers })
   await open(`/jobs/${id}`)
   expect(await mainButtons()).toEqual(['Replay remaining steps'])
+})
+
+test.each([
+  ['Replay remaining steps', ['reserve', 'charge']],
+  ['Replay', ['charge']],
+])("'%s' keeps the key of the step that failed, and the menu offers a new one", async (button, steps) => {
+  const keys: string[] = []
+  const run = (name: string, key: string) => {
+    if (name !== 'charge') return
+    keys.push(key)
+    throw new PermanentError('the reply timed out')
+  }
+  const handlers = [
+    handle(order, async (_input, ctx) => {
+      for (const name of steps) await ctx.step(name, ({ key }) => run(name, key))
+    }),
+  ]
+  const { id } = await hf.enqueue(order, null)
+  await hf.runUntilEmpty({ handlers })
+  for (const buttons of [[button], ['More', 'Replay with new keys…', 'Replay with new keys']]) {
+    await open(`/jobs/${id}`)
+    for (const name of buttons) await page.getByRole('button', { name, exact: true }).click()
+    await page.locator('h1 .state.is-queued').waitFor()
+    await hf.runUntilEmpty({ handlers })
+  }
+  expect(keys.map((key) => key === keys[0])).toEqual([true, true, false])
 })
 
 test('finds a job that waits for approval, shows its label as text, and approves it', async () => {

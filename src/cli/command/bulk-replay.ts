@@ -13,13 +13,12 @@ import {
 import { type CommandContext, type ExitCode, userName, withStore } from '../command.ts'
 import { defined, durationFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
+import { warnAndWait } from '../output/notice.ts'
 import { lineLogger, type Output } from '../output/output.ts'
 import { showNumber } from '../output/text.ts'
 
 const ORIGIN = 'http://localhost'
 const POLL_MS = 100
-/** The time to read the notice and press Ctrl-C. A prompt would block the scripts that run on a terminal. */
-const NOTICE_SECONDS = 8
 
 export const REPLAY_FLAGS = {
   resume: { type: 'boolean', meaning: 'with --replay: keep the results of finished steps, and run only the rest' },
@@ -89,9 +88,8 @@ async function preview(
 
 async function announce({ warn }: CommandContext, { repeatedSteps = 0 }: ReplaySummary): Promise<void> {
   if (repeatedSteps === 0) return
-  warn(`${showNumber(repeatedSteps)} finished step(s) would run again, and repeat their side effects`)
-  warn(`starting in ${NOTICE_SECONDS} s; to skip those steps, press Ctrl-C and add --resume`)
-  await pause(NOTICE_SECONDS * 1_000)
+  const risk = `${showNumber(repeatedSteps)} finished step(s) would run again, and repeat their side effects`
+  await warnAndWait(warn, risk, 'to skip those steps, press Ctrl-C and add --resume')
 }
 
 function showSummary(

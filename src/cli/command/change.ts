@@ -14,6 +14,7 @@ import {
 import { findQueue, warnOfCaseTypo } from '../input/find-queue.ts'
 import { readJson, replacementInput, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
+import { warnAndWait } from '../output/notice.ts'
 import { lineLogger } from '../output/output.ts'
 import { showNumber } from '../output/text.ts'
 
@@ -50,6 +51,7 @@ export const replayCommand: Command = {
     },
     resume: { type: 'boolean', meaning: 'keep the results of completed steps, and run only the rest' },
     'reuse-keys': { type: 'boolean', meaning: 'with --resume: keep the idempotency keys of the remaining steps' },
+    'new-keys': { type: 'boolean', meaning: 'with --resume: give the remaining steps new keys, without a warning' },
     queue: { type: 'string', meaning: 'queue for the new job; default: the queue of the original' },
     'run-at': { type: 'string', meaning: 'earliest start, as a timestamp or a duration from now' },
     input: { type: 'string', meaning: 'replacement input as JSON; - reads standard input, @FILE reads a file' },
@@ -67,6 +69,8 @@ export const replayCommand: Command = {
     const children = flags.children === true
     const [fromStep, resume] = [textFlag(flags, 'from-step'), flags.resume === true || undefined]
     if (fromStep !== undefined && resume) throw new UsageError('pass either --from-step or --resume, not both')
+    const [reuseKeys, hasNewKeys] = [flags['reuse-keys'] === true, flags['new-keys'] === true]
+    if (reuseKeys && hasNewKeys) throw new UsageError('pass either --reuse-keys or --new-keys, not both')
     const input = inputJson === undefined ? undefined : { value: await readJson(context, inputJson, '--input') }
     const options = defined({ queue: queueFlag(flags), runAt: instantFlag(flags, 'run-at'), fromStep, resume })
     // The library warns about resuming after a hook. That warning must be shown whatever HOLDFAST_LOG is.
@@ -75,6 +79,13 @@ export const replayCommand: Command = {
       await warnOfCaseTypo(context, store, options.queue)
       const { state, replayedAs } = (await store.explain(replayOf)) ?? {}
       if (replayedAs !== undefined) context.warn(`the job was already replayed as ${replayedAs.id}; replaying it again`)
+      const hasRemainingSteps = resume && (state === 'dlq' || state === 'cancelled')
+      if (hasRemainingSteps && !reuseKeys && !hasNewKeys && context.bar.isOnTerminal)
+        await warnAndWait(
+          context.warn,
+          'the remaining steps get new idempotency keys, so a step that failed after its effect repeats that effect',
+          'to keep the keys, press Ctrl-C and add --reuse-keys; --new-keys skips this wait',
+        )
       // `once` records the replay, so that a later `dlq --replay` skips this job.
       const once = state === 'dlq' && replayedAs === undefined && options.queue === undefined
       const allowMissingParents = flags['allow-missing-parents'] === true
@@ -83,7 +94,7 @@ export const replayCommand: Command = {
         ...inputOverride,
         children,
         once,
-        reuseKeys: flags['reuse-keys'] === true,
+        reuseKeys,
         allowMissingParents,
       })
       if (deduplicated) context.warn(`no job was created, because ${id} already replays this job or holds its key`)

@@ -23,7 +23,7 @@ import { ApprovalButtons } from './approval.tsx'
 
 export async function replay(
   id: JobId,
-  options: Pick<JobActionRequest, 'input' | 'fromStep' | 'resume'> = {},
+  options: Pick<JobActionRequest, 'input' | 'fromStep' | 'resume' | 'reuseKeys'> = {},
 ): Promise<void> {
   // The first replay of a dead letter uses `once`, so that a later bulk replay skips the job. Further replays are
   // deliberate.
@@ -108,13 +108,30 @@ const HookWarning = () => (
   </Banner>
 )
 
+/** Keeps the idempotency keys by default, because the step that failed may have had its effect. */
+const resume = (id: JobId, reuseKeys = true): Promise<void> => replay(id, { resume: true, reuseKeys })
+
 const confirmResume = (id: JobId): void =>
   openDialog({
     title: 'Skip the completed steps?',
     body: <HookWarning />,
     label: 'Skip completed steps',
     isDestructive: true,
-    run: () => replay(id, { resume: true }),
+    run: () => resume(id),
+  })
+
+const confirmNewKeys = ({ job: { id }, explanation, hasTriggeredHook }: Job): void =>
+  openDialog({
+    title: 'Replay with new idempotency keys?',
+    body: (
+      <>
+        <p>The step that failed may repeat its side effects.</p>
+        {hasTriggeredHook && <HookWarning />}
+      </>
+    ),
+    label: 'Replay with new keys',
+    isDestructive: true,
+    run: () => (hasReusableResults(explanation) ? resume(id, false) : replay(id)),
   })
 
 export const confirmReplayFrom = ({ job: { id }, hasTriggeredHook }: Job, fromStep: string): void =>
@@ -193,7 +210,7 @@ function StepActions({ job: { job, explanation, openCalls, hasTriggeredHook } }:
         <ActionButton label="Replay remaining steps…" run={() => confirmResume(id)} />
       )}
       {isResumable && !hasTriggeredHook && (
-        <ActionButton label="Replay remaining steps" kind="main" run={() => replay(id, { resume: true })} />
+        <ActionButton label="Replay remaining steps" kind="main" run={() => resume(id)} />
       )}
       {approval && isAllowed('signal') && <ApprovalButtons job={job} wait={approval} />}
       {!isTerminal(state) && isAllowed('signal') && (
@@ -224,15 +241,25 @@ export function JobActions({ job: detail }: { job: Job }) {
     cancel: !isFinished && isAllowed('cancel'),
     remove: isFinished && isAllowed('remove'),
   }
+  const isResumable = can.replay && (hasResults ? state !== 'completed' : state === 'dlq' && !hasTriggeredHook)
+  // A first step that failed has left no checkpoint, but may have used its key.
+  const replayAll = (): Promise<void> => (isResumable && !hasResults ? resume(id) : replay(id))
   const edit = (): Promise<void> => editInput(id)
   const shortcuts: Shortcuts = {
-    ...(can.replay && { r: { description: 'Replay job', run: () => void replay(id).catch(showError) } }),
+    ...(can.replay && {
+      r: {
+        description: 'Replay job',
+        run: () => void (isResumable && !hasTriggeredHook ? resume(id) : replay(id)).catch(showError),
+      },
+    }),
     ...(can.retry && { r: { description: 'Run job now', run: () => void retryNow(id).catch(showError) } }),
     ...(can.edit && { e: { description: 'Edit input and replay', run: () => void edit().catch(showError) } }),
     ...(can.cancel && { c: { description: 'Cancel job', run: () => confirmCancel(job) } }),
   }
   useShortcuts(shortcuts)
   const removeChoice: Choice = { label: 'Remove…', run: () => confirmRemove(id), isDestructive: true }
+  const newKeysChoice: Choice = { label: 'Replay with new keys…', run: () => confirmNewKeys(detail) }
+  const choices = [...(isResumable ? [newKeysChoice] : []), ...(can.remove ? [removeChoice] : [])]
   const needsReplay = state === 'dlq' && explanation.replayedAs === undefined
   return (
     <>
@@ -241,13 +268,13 @@ export function JobActions({ job: detail }: { job: Job }) {
         <ActionButton
           label={hasResults ? 'Replay all steps' : 'Replay'}
           kind={needsReplay && (!hasResults || hasTriggeredHook) ? 'main' : 'plain'}
-          run={() => replay(id)}
+          run={replayAll}
         />
       )}
       {can.edit && <ActionButton label="Edit and replay…" run={edit} />}
       {can.retry && <ActionButton label="Run now" kind="main" run={() => retryNow(id)} />}
       {can.cancel && <ActionButton label="Cancel…" run={() => confirmCancel(job)} />}
-      {can.remove && <Menu label="More" choices={[removeChoice]} />}
+      {choices.length > 0 && <Menu label="More" choices={choices} />}
     </>
   )
 }
