@@ -20,6 +20,9 @@ interface LocalWorker {
 export class WorkerPeerGroup implements PeerGroup {
   readonly name: string
   readonly #queueMarks: string | undefined
+  /** The results of `othersIn` by queue. A busy worker asks after most claims, and the answer reads every member. */
+  readonly #others = new Map<string, readonly string[] | null>()
+  #othersVersion = -1
 
   constructor(
     private readonly fleet: Fleet,
@@ -46,12 +49,20 @@ export class WorkerPeerGroup implements PeerGroup {
     return this.worker.canStandIn()
   }
 
-  /** A worker with demands may have room for the job, but not for every job of its group. */
   othersIn(queue: string): readonly string[] | null {
-    const { others, counts } = this.fleet.membership
+    const { version, counts } = this.fleet.membership
+    if (hasNonMembers(counts)) return null
+    if (version !== this.#othersVersion) this.#others.clear()
+    this.#othersVersion = version
+    if (!this.#others.has(queue)) this.#others.set(queue, this.#findOthersIn(queue))
+    return this.#others.get(queue) ?? null
+  }
+
+  /** A worker with demands may have room for the job, but not for every job of its group. */
+  #findOthersIn(queue: string): readonly string[] | null {
     const mark = markOf(queue)
-    const serving = others.filter(({ queueMarks }) => queueMarks?.includes(mark) !== false)
-    if (hasNonMembers(counts) || serving.some(({ hasDemands }) => hasDemands)) return null
+    const serving = this.fleet.membership.others.filter(({ queueMarks }) => queueMarks?.includes(mark) !== false)
+    if (serving.some(({ hasDemands }) => hasDemands)) return null
     return [...new Set(serving.flatMap(({ profile }) => profile ?? []))].filter((name) => name !== this.name)
   }
 }
