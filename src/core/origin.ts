@@ -115,11 +115,12 @@ export const holdsSequence = (metadata: Metadata | null): boolean => originOf(me
 
 /** Returns the metadata for a replay of a job. */
 export function replayMetadata(metadata: Metadata | null, replayedAt: number): Metadata | null {
-  // The replay of a sub-job is an independent job, because the caller does not wait for it.
-  const { invokedBy, ...origin } = originOf(metadata) ?? {}
+  // The replay of a sub-job is an independent job, because the caller does not wait for it. The store decides which
+  // jobs a replay replaces.
+  const { invokedBy, replaces, ...origin } = originOf(metadata) ?? {}
   const { schedule } = origin
-  if (schedule !== undefined) return withOrigin(metadata, { schedule: { ...schedule, replayedAt } })
-  return invokedBy === undefined ? metadata : withOrigin(ownMetadata(metadata), origin)
+  const kept = (invokedBy ?? replaces) === undefined ? metadata : withOrigin(ownMetadata(metadata), origin)
+  return schedule === undefined ? kept : withOrigin(kept, { schedule: { ...schedule, replayedAt } })
 }
 
 /** Returns the user's metadata without the reserved key. */

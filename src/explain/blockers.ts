@@ -62,6 +62,8 @@ export interface ExplainContext {
   readonly parents?: readonly JobRelative[]
   /** The state of the job that a debounced follow-up waits for. Absent if there is none or it is unknown. */
   readonly previousState?: JobState
+  /** The cancelled job that this unique job replaces, while it is unfinished. */
+  readonly replaced?: JobRelative
   /** The replay of a dead letter, if one is known. */
   readonly replayedAs?: JobRelative
   readonly hookJob?: HookStatus
@@ -132,7 +134,7 @@ export type Blocker = Described &
     | { readonly kind: 'missing_key'; readonly workerIds: readonly string[] }
     /** A worker cannot upload or load the blobs of some jobs of this type. `error` is its latest error message. */
     | { readonly kind: 'blob_error'; readonly workerId: string; readonly error: string }
-    /** A debounced job waits for the previous job with its key. `state` is the state of that job, or null if unknown. */
+    /** A debounced or unique job waits for the previous job with its key. `state` is that job's, or null if unknown. */
     | { readonly kind: 'follow_up'; readonly jobId: JobId; readonly key: string; readonly state: JobState | null }
     | { readonly kind: 'deadline_passed'; readonly at: number }
     | { readonly kind: 'limit'; readonly maxInFlight: number; readonly inFlight: number }
@@ -208,6 +210,7 @@ function stateBlockers(job: JobRecord, context: ExplainContext): readonly Blocke
         ...blobBlockers(job, context),
         ...missingKeyBlockers(job, context),
         ...mismatchBlockers(context),
+        ...replacedBlockers(job, context),
         ...waitBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
@@ -463,8 +466,14 @@ const quote = (name: string): string => `'${name}'`
 
 function followUpBlocker({ followUpOf: jobId, deduplication }: JobRecord, context: ExplainContext): Blocker | null {
   if (jobId === undefined || deduplication === undefined) return null
-  const { key } = deduplication
-  const state = context.previousState ?? null
+  return previousJobBlocker({ id: jobId, state: context.previousState ?? null }, deduplication.key)
+}
+
+function replacedBlockers({ deduplication }: JobRecord, { replaced }: ExplainContext): readonly Blocker[] {
+  return replaced === undefined || deduplication === undefined ? [] : [previousJobBlocker(replaced, deduplication.key)]
+}
+
+function previousJobBlocker({ id: jobId, state }: JobRelative, key: string): Blocker {
   const text = `it is waiting for ${jobId}${state === null ? '' : ` (${state})`}, the previous job with the key ${key}`
   return { kind: 'follow_up', jobId, key, state, text }
 }

@@ -50,6 +50,7 @@ export async function readExplainContext(
   const parents = blockingParents.length === 0 ? null : await orNull(readStates(blockingParents, backend))
   const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)
+  const replaced = await orNull(readReplaced(job, backend))
   const hookJob = await orNull(readHookStatus(job, backend))
   const caller = await orNull(readCallerStatus(job, backend))
   const relatives = {
@@ -57,6 +58,7 @@ export async function readExplainContext(
     ...((await orNull(isPinnedForOutput(job, backend))) === true && { isOutputPinned: true }),
     ...(hookJob !== null && { hookJob }),
     ...(previous?.state != null && { previousState: previous.state }),
+    ...(replaced !== null && { replaced }),
     ...(replay?.state != null && { replayedAs: replay }),
     ...(parents !== null && { parents }),
     hasParents: originOf(job.metadata)?.parents !== undefined,
@@ -134,6 +136,13 @@ const orNull = <T>(work: Promise<T>): Promise<T | null> => work.catch(() => null
 async function readStates(ids: readonly JobId[], backend: BackendActor): Promise<readonly JobRelative[]> {
   const { states } = await backend.ask('job.states', { ids })
   return ids.map((id, index) => ({ id, state: states[index] ?? null }))
+}
+
+/** A worker suspends a unique job until the jobs that it replaces have finished. Returns the first that has not. */
+async function readReplaced({ metadata, state }: StoredJob, backend: BackendActor): Promise<JobRelative | null> {
+  const ids = originOf(metadata)?.replaces
+  if (ids === undefined || state !== 'scheduled') return null
+  return (await readStates(ids, backend)).find((each) => each.state !== null && !isTerminal(each.state)) ?? null
 }
 
 type PolicyContext = Pick<ExplainContext, 'isPaused' | 'pause' | 'limits' | 'key'>

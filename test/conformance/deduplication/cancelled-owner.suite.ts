@@ -1,8 +1,10 @@
 /** A unique job that is enqueued while the owner of its key is being cancelled runs afterwards. */
 import { defineJob, type EnqueueOptions, type Holdfast, handle } from 'holdfast'
 import { expect, it } from 'vitest'
+import { originOf } from '#dist/src/core/origin.js'
 import { HOUR } from '../../support/deduplication.ts'
 import { retryUntil } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import type { SuiteContext } from '../harness.ts'
 
 const sync = defineJob<string, string>('sync', { unique: () => 'k' })
@@ -84,6 +86,27 @@ export function cancelledOwnerSuite({ harness, capabilities }: SuiteContext): vo
       expect(await hf.findByKey(sync, 'k')).toEqual([])
     },
   )
+
+  it('names the cancelled job in the explanation of its suspended replacement', async () => {
+    const { hf, old, stop } = await cancelRunning()
+    const next = await hf.enqueue(sync, 'new', { sequence: 's' })
+    await expectEventually(async () => (await hf.explain(next.id))?.blockers).toContainEqual(
+      expect.objectContaining({ kind: 'follow_up', jobId: old.id, key: 'k', state: 'running' }),
+    )
+    stop()
+    expect(await next.result()).toBe('new')
+  })
+
+  it('does not pass the replaced jobs on to a replay', async () => {
+    const { hf, old, stop } = await cancelRunning()
+    const next = await hf.enqueue(sync, 'new', { sequence: 's', metadata: { by: 'me' } })
+    stop()
+    await next.result()
+    const replay = await hf.replay(next.id)
+    const { jobs } = await (await harness().raw()).call('job.get', { ids: [next.id, replay.id] })
+    expect(jobs.map((job) => originOf(job?.metadata ?? null)?.replaces)).toEqual([[old.id], undefined])
+    expect((await hf.get(replay.id))?.metadata).toEqual({ by: 'me' })
+  })
 
   it('keeps the delay and the key of the new job', async () => {
     const { hf, old, stop } = await cancelRunning()
