@@ -62,6 +62,19 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     expect(JSON.stringify(page.messages)).toContain(record)
   })
 
+  test('stops the agent of a chat whose deletion waits behind more than one page of jobs', async () => {
+    const execute = vi.fn((_: unknown, options: Options) => untilAborted(options))
+    const { hf, page } = await start(() => [toolCall('mail'), finish()], { mail: { inputSchema, execute } })
+    void page.sendMessage({ text: 'Hi' })
+    await eventually(() => execute.mock.calls.length > 0, 'the call')
+    const [answer] = (await hf.list({ state: 'running' })).jobs
+    const chat = hf.entity(support, 'one')
+    for (let turn = 0; turn < 500; turn++) await chat.send('write' as never, { turn: `${turn}` } as never)
+    await chat.delete()
+    await eventually(() => execute.mock.lastCall?.[1].abortSignal.aborted === true, 'the abort')
+    await eventually(async () => (await hf.get(String(answer?.id)))?.state === 'cancelled', 'the cancellation')
+  })
+
   test.each([false, true])('stops the agent of a deleted chat (erase: %s)', async (erase) => {
     const execute = vi.fn((_: unknown, options: Options) => untilAborted(options))
     const { hf, page, onFinish } = await start(() => [toolCall('mail'), finish()], { mail: { inputSchema, execute } })

@@ -2,13 +2,14 @@
 import { loadField } from '../../actors/kernel/blobs.ts'
 import type { Holdfast } from '../../client/client.ts'
 import { clientInternals } from '../../client/client-internals.ts'
+import { readSequence } from '../../client/entities/read-sequence.ts'
 import { stateOf } from '../../client/entities/state-watch.ts'
 import type { JobId, JobRecord, JobState } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
 import { BlobReference } from '../../core/values/blob-store.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
-import { DELETE_MESSAGE, ERASE_MESSAGE, sequenceOf } from '../../entities/header.ts'
+import { DELETE_MESSAGE, ERASE_MESSAGE } from '../../entities/header.ts'
 import { type Ask, applyAsk, applyStop, applyWrite, type Stop } from './history.ts'
 import { type ChatState, newChat, type Write } from './state.ts'
 
@@ -58,15 +59,6 @@ export async function readJobs(hf: Holdfast, ids: readonly JobId[]): Promise<rea
   return jobs
 }
 
-/** Returns all unfinished jobs in order. `ref.messages()` would also scan the jobs of all other chats. */
-async function readSequence(hf: Holdfast, queue: string, key: string): Promise<readonly JobId[]> {
-  for (let limit: number = LIMITS.listLimit; ; ) {
-    const { ids, length } = await clientInternals(hf).engine.backend.ask('sequence.get', { queue, key, limit })
-    if (length <= limit) return ids
-    limit = 2 * length
-  }
-}
-
 /** Later reads share the result, so the caller must not change it. */
 export async function predictChat(
   hf: Holdfast,
@@ -78,7 +70,7 @@ export async function predictChat(
   const cache = caches.get(hf) ?? new Map<string, Prediction>()
   caches.set(hf, cache)
   const cacheKey = JSON.stringify([queue, name, key])
-  const ids = await readSequence(hf, queue, sequenceOf(name, key))
+  const ids = await readSequence(backend, { queue, name, key })
   const cached = cache.get(cacheKey)
   const known = cached?.ids.every((id, index) => id === ids[index]) ? cached : undefined
   const jobs = await readJobs(hf, ids.slice(known?.ids.length))

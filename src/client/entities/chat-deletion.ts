@@ -3,10 +3,9 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EntityAddress } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
-import { LIMITS } from '../../core/options/config.ts'
 import { originOf } from '../../core/origin.ts'
-import { sequenceOf } from '../../entities/header.ts'
 import { eachJob } from '../dependencies/relatives.ts'
+import { readSequence } from './read-sequence.ts'
 
 export function ignoreMissingJob(error: unknown): undefined {
   if (!isHoldfastError(error) || error.code !== 'JOB_NOT_FOUND') throw error
@@ -16,10 +15,10 @@ export function ignoreMissingJob(error: unknown): undefined {
 export async function cancelAnswers(
   backend: BackendActor,
   client: { cancel(id: JobId): Promise<unknown> },
-  { queue, name, key }: EntityAddress,
+  address: EntityAddress,
   deletion: JobId,
 ): Promise<void> {
-  const { ids } = await backend.ask('sequence.get', { queue, key: sequenceOf(name, key), limit: LIMITS.listLimit })
+  const ids = await readSequence(backend, address)
   // The head is cancelled last, or it would release the next answer.
   for await (const { id, metadata } of eachJob(ids.slice(0, Math.max(0, ids.indexOf(deletion))).reverse(), backend)) {
     const { message, task } = originOf(metadata)?.entity ?? {}
