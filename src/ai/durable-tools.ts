@@ -11,7 +11,7 @@ import { needsChatApproval, storeDecision, storeSdkRequest } from './chat/approv
 import { checkArguments } from './errors.ts'
 import type { ExecuteOptions, Tool } from './sdk.ts'
 import { ToolCall, type ToolSettings } from './tool-call.ts'
-import { restoreToolError } from './tool-errors.ts'
+import { restoreToolError, type ToolOutcome } from './tool-errors.ts'
 
 const OPTIONS = new Set(['job', 'needsApproval', 'approver', 'approvalTimeout'])
 
@@ -144,6 +144,25 @@ function wrapTool(settings: ToolSettings): Tool {
   }
 }
 
+/** The call of a server approval runs in the job of its decision. A follow-up only repeats its outcome. */
+async function outcomeOf(settings: ToolSettings, input: unknown, options: ExecuteOptions): Promise<ToolOutcome> {
+  const { run, name } = settings
+  const { chat } = run
+  const { toolCallId } = options
+  // A provider can reuse the id for a new call, which has an input.
+  if (chat?.decidedCall !== toolCallId || run.scope.key !== null || run.findToolCall(toolCallId)?.input !== undefined)
+    return await new ToolCall(settings, input, options).run()
+  if (chat.repeated !== undefined) {
+    run.restoreContext(name, options)
+    chat.skipsModel = false
+    return chat.repeated
+  }
+  chat.outcome = await new ToolCall(settings, input, options).run()
+  // No other job could continue with this context.
+  if (chat.hasFollowUp && !chat.contexts.isStorable()) chat.skipsModel = false
+  return chat.outcome
+}
+
 /** The SDK turns any error into a tool result. After `run.fail`, the model refuses the call that would deliver it. */
 async function execute(settings: ToolSettings, input: unknown, options: ExecuteOptions): Promise<unknown> {
   const { run, name } = settings
@@ -151,7 +170,7 @@ async function execute(settings: ToolSettings, input: unknown, options: ExecuteO
     const problem = `the tool '${name}' was called by a model that is not durable, so a retry would run it again. Use durableModel(ctx, model)`
     throw run.fail(badStep('agent', name, problem))
   }
-  const { output, error } = await new ToolCall(settings, input, options).run().catch((thrown: unknown) => {
+  const { output, error } = await outcomeOf(settings, input, options).catch((thrown: unknown) => {
     throw run.fail(thrown)
   })
   if (error === undefined) return output

@@ -12,9 +12,9 @@ import { type ApprovalStatus, decideApproval, NO_APPROVAL, policyKey } from './a
 import { type ApprovalSettings, storeDecision } from './chat/approval.ts'
 import { asError, findControlError } from './errors.ts'
 import { PreliminaryOutputs, toJson } from './preliminary-outputs.ts'
-import type { ExecuteOptions, Part } from './sdk.ts'
+import type { ExecuteOptions } from './sdk.ts'
 import { digestOf, toolStepName } from './step-names.ts'
-import { restoreToolError, type ToolError, toToolError } from './tool-errors.ts'
+import { restoreToolError, type ToolOutcome, toToolError } from './tool-errors.ts'
 import { errorChunk, outputChunk, toUiChunks } from './ui-chunks.ts'
 
 const NOT_APPROVED = denialText('It has not been approved by the staff.')
@@ -22,12 +22,6 @@ const NOT_APPROVED = denialText('It has not been approved by the staff.')
 export interface ToolSettings extends ApprovalSettings {
   readonly job: unknown
   readonly approver: 'user' | 'server'
-}
-
-export interface ToolOutcome {
-  readonly written?: readonly Part[]
-  readonly output?: unknown
-  readonly error?: ToolError
 }
 
 interface ToolCheckpoint extends ToolOutcome {

@@ -3,6 +3,7 @@ import { errorData } from '../core/failure.ts'
 import { toPlain } from '../core/values/plain-data.ts'
 import { asError } from './errors.ts'
 import { markersOf, symbolsOf } from './failed-calls.ts'
+import type { Part } from './sdk.ts'
 
 const PLAIN_LIMITS = { depth: 32, parts: 10_000, chars: 100_000, isHttpAware: true }
 
@@ -32,4 +33,10 @@ export function restoreToolError({ name, message, fields, markers = [], text, th
   if (thrown !== undefined) return thrown.value
   const error = Object.assign(new Error(message), fields, { name }, symbolsOf(markers))
   return text === undefined ? error : Object.defineProperty(error, 'toString', { value: () => text })
+}
+
+export interface ToolOutcome {
+  readonly written?: readonly Part[]
+  readonly output?: unknown
+  readonly error?: ToolError
 }

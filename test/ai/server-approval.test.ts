@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { eventually, gate } from '../support/event.ts'
 import { expectEventually } from '../support/expect-eventually.ts'
-import { chatApp } from './chat-app.ts'
+import { chatApp, textMessage } from './chat-app.ts'
 import { approvalOf, expectTranscript, support, transcriptOf } from './chat-pages.ts'
 import { PROVIDERS, type Reply, startProviderServer } from './provider-server.ts'
 import { finish, SDKS, startAgent, toolCall, usingTools } from './sdks.ts'
@@ -251,6 +251,117 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
       expect.stringContaining('no longer available'),
     ])
     await ai.validateUIMessages({ messages: app.page.messages })
+  })
+
+  test.each([true, false])('stores the calls of an answer that precedes a question once (fails: %s)', async (fails) => {
+    const rounds = [[REFUND, finish()], [toolCall('pay', { cents: 1 }), finish()], ...(fails ? [FAILURE, FAILURE] : [])]
+    const app = await ask(() => rounds.shift() ?? ['OK', finish()], { ...BY_SERVER, pay: { needsApproval: false } })
+    const { hf, page, execute, history } = app
+    const asked = gate()
+    execute.mockImplementation(() => asked.passed.then(() => 'receipt'))
+    await decide(app)
+    await eventually(() => execute.mock.calls.length > 0, 'the call')
+    void page.sendMessage({ text: 'Well?' })
+    await eventually(
+      async () => (await hf.list()).jobs.filter(({ metadata }) => metadata?.chatTurn).length === 3,
+      'the turn',
+    )
+    asked.open()
+    const transcript = `Hi / output-available ${fails ? '/ Well? / OK / output-available' : 'output-available OK / Well? / OK'}`
+    await expectEventually(async () => transcriptOf(await history.read())).toBe(transcript)
+    await history.write({ append: [textMessage('user', 'End')] })
+    const stored = async () => transcriptOf((await hf.entity(support, 'one').state()) ?? { messages: [] })
+    await expectEventually(stored).toBe(`${transcript} / End`)
+  })
+
+  /** The tool changes its context, and `prepareStep` puts that context into the instructions. */
+  async function askWithContext(
+    change: () => unknown,
+    rounds: (typeof FAILURE | object[])[] = [],
+    isOffered = () => true,
+  ) {
+    const replies = [[REFUND, finish()], ...rounds]
+    const model = sdk.mockModel(() => (replies.shift() as typeof FAILURE) ?? ['OK', finish()])
+    const execute = vi.fn(change)
+    const app = await serve(async ({ messages }, ctx) => {
+      const order: { status: unknown } = { status: 'open' }
+      const refund = {
+        ...newRefund(),
+        execute: () => Promise.resolve(execute()).then((status) => Object.assign(order, { status }) && 'receipt'),
+      }
+      const tools = isOffered() ? durableTools(ctx, { refund }, BY_SERVER) : {}
+      const prepareStep = () => ({ system: `is ${order.status}`, instructions: `is ${order.status}` })
+      const more: object = {
+        experimental_context: order,
+        toolsContext: { refund: order },
+        prepareStep,
+        experimental_toolApprovalSecret: 'secret',
+      }
+      return ai
+        .streamText({ ...(await settingsOf(messages)), ...more, model: durableModel(ctx, model), tools })
+        .toUIMessageStream()
+    })
+    await app.page.sendMessage({ text: 'Hi' })
+    return { ...app, execute, lastPrompt: () => JSON.stringify(model.doStreamCalls.at(-1)?.prompt) }
+  }
+
+  test.each([
+    ['at once', [], false, 'Hi / output-available OK', 'ready'],
+    ['in a retry', [FAILURE], false, 'Hi / output-available OK', 'ready'],
+    ['after a question', [['B', finish()]], true, 'Hi / output-available / A / B / OK', 'ready'],
+    ['after a failed turn', [FAILURE, FAILURE], true, 'Hi / output-available / A / OK', 'error'],
+  ])('shows prepareStep the context that the approved tool has changed, %s', async (_, rounds, asks, text, status) => {
+    const app = await askWithContext(() => 'refunded', rounds as never)
+    if (asks) await app.page.sendMessage({ text: 'A' })
+    await decide(app)
+    await expectTranscript(app.page, text, status)
+    expect(app.lastPrompt()).toMatch(/is refunded.*receipt/)
+    expect(app.execute).toHaveBeenCalledOnce()
+  })
+
+  test('answers with a context that cannot be stored', async () => {
+    class Refunded {
+      toString = () => 'refunded'
+    }
+    const app = await askWithContext(() => new Refunded())
+    await decide(app)
+    await expectTranscript(app.page, 'Hi / output-available / OK')
+    expect(app.lastPrompt()).toMatch(/is refunded.*receipt/)
+  })
+
+  test('answers although the handler offers the tool only until it has run', async () => {
+    let status = 'open'
+    const refund = () => {
+      status = 'refunded'
+      return status
+    }
+    const app = await askWithContext(refund, [], () => status === 'open')
+    await decide(app)
+    await expectTranscript(app.page, 'Hi / output-available OK')
+    expect(app.lastPrompt()).toContain('receipt')
+    expect([app.execute, app.onFinish].map(({ mock }) => mock.calls.length)).toEqual([1, 2])
+  })
+
+  test.each([
+    ['the output of toModelOutput', () => ({ at: new Date(5) }), 'paid at 5'],
+    ['an error that the page does not see', () => Promise.reject(new Error('card expired')), 'card expired'],
+  ])('gives the model %s', async (_, run, text) => {
+    const model = sdk.mockModel(usingTools(REFUND))
+    const execute = vi.fn<() => unknown>(run)
+    const toModelOutput = ({ output }: { output: unknown }) => ({
+      type: 'text' as const,
+      value: `paid at ${Object(output).at.getTime()}`,
+    })
+    const app = await serve(async ({ messages }, ctx) => {
+      const tools = durableTools(ctx, { refund: { ...newRefund(), execute, toModelOutput } }, BY_SERVER)
+      const result = ai.streamText({ ...(await settingsOf(messages)), model: durableModel(ctx, model), tools })
+      return result.toUIMessageStream({ onError: () => 'hidden' })
+    })
+    await app.page.sendMessage({ text: 'Hi' })
+    await decide(app)
+    await eventually(() => transcriptOf(app.page).endsWith('All done.'), 'the answer')
+    expect(JSON.stringify(model.doStreamCalls.at(-1)?.prompt)).toContain(text)
+    expect(execute).toHaveBeenCalledOnce()
   })
 
   test('gives each approved call the context that the calls before it have changed', async () => {

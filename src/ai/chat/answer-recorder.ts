@@ -35,15 +35,19 @@ export class AnswerRecorder {
   readonly #preview = new DeltaBuffer(AsyncResource.bind((chunk: Part) => this.ctx.emit({ [PREVIEW]: chunk })))
   readonly #emit = (chunk: Part): Promise<void> => this.#preview.add(chunk)
   #messageId: unknown
+  /** The call whose result the SDK will deliver although the history has it. */
+  #repeatedCall: string | undefined
 
   constructor(
     private readonly ctx: JobContext<unknown>,
     private readonly continued: UiMessage | undefined,
+    repeatedCall?: Part,
   ) {
+    this.#repeatedCall = repeatedCall?.toolCallId
     // The chunks that durable models and tools emit have not passed the SDK's options, so they must not be stored.
     const emit = (chunk: Part): Promise<void> => this.#addPreliminary(chunk)
     this.run = AgentRun.of(new Proxy(ctx, { get: (_, name) => (name === 'emit' ? emit : Reflect.get(ctx, name)) }))
-    for (const part of continued?.parts ?? []) {
+    for (const part of [...(continued?.parts ?? []), ...(repeatedCall ? [repeatedCall] : [])]) {
       const { state, toolCallId = '', toolName = toolNameOf(part) } = part
       if (state !== 'approval-responded') continue
       this.#openCalls.add(toolCallId)
@@ -67,6 +71,11 @@ export class AnswerRecorder {
       }
       // The SDK reports an error that fails the attempt, such as a snooze, as the result of its tool.
       if (chunk.type === 'tool-output-error') this.run.requireNotFailed()
+      if (chunk.type.startsWith('tool-output-') && chunk.toolCallId === this.#repeatedCall) {
+        this.#openCalls.delete(this.#repeatedCall)
+        this.#repeatedCall = undefined
+        continue
+      }
       if (chunk.type === 'tool-approval-request' && !chunk.isAutomatic) await this.#addRequest(chunk)
       else await this.#add(chunk)
       if (

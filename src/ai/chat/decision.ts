@@ -2,27 +2,30 @@
  * The job of a decision stores the result of its call without asking the model, and leaves the answer to a follow-up.
  * It is no turn of a page, so neither a stop nor a new question cancels an approved call.
  */
-import { messageJob } from '../../definitions/entity.ts'
-import { draftOf } from '../../entities/context.ts'
 import { AgentRun } from '../agent-run.ts'
 import type { Decision } from '../approval.ts'
 import type { Part, UiMessage } from '../sdk.ts'
-import { digestOf } from '../step-names.ts'
 import { type CallPrompt, promptForResult, promptForWaitingCall } from './call-prompt.ts'
-import { closeAnswer, hasContent, isStepStart } from './close-answer.ts'
+import { hasContent, isStepStart } from './close-answer.ts'
 import type { ChatMessages } from './definition.ts'
 import { waitingFollowUps, waitsForPage, withFollowUps } from './follow-up.ts'
 import { applyWrite } from './history.ts'
 import { hasResult } from './page-tools.ts'
+import { outcomeToRepeat, startOfFollowUp } from './repeated-call.ts'
 import { toFinishedCall, withDecision } from './server-approval.ts'
 import type { Asker, Write } from './state.ts'
-import type { StoredContexts } from './tool-contexts.ts'
-import { type Agent, runAgent, setState, type TurnContext } from './turn.ts'
+import {
+  type Agent,
+  enqueue,
+  runAgent,
+  type Start,
+  sendBackup,
+  setState,
+  type TurnContext,
+  withoutRepeat,
+} from './turn.ts'
 
-interface CallRun extends Asker {
-  readonly contexts: StoredContexts
-  readonly skipsModel: boolean
-}
+type CallRun = Asker & Partial<Start>
 
 /** `decision` is undefined if its job was cancelled. Returns true if the history has changed, and no answer follows. */
 export async function applyDecision(
@@ -44,19 +47,28 @@ export async function applyDecision(
   const followsUp = needsAnswer && !hasStartedAnswer
   // This job is enqueued first, so that it precedes a question that arrives while the tool is running.
   if (followsUp) await enqueue(ctx, 'answer', { turn, body, user })
-  const write =
-    decision?.approved || hasStartedAnswer
-      ? await runOutsideTurn(ctx, agent, prompt, { ...approval, skipsModel: followsUp || !needsAnswer })
-      : { turn, ...toChange(turn, prompt, prompt.continued, { skipsModel: true, mayHaveRun: true }) }
+  const runsAgent = decision?.approved || hasStartedAnswer
+  const write = runsAgent
+    ? await runOutsideTurn(ctx, agent, prompt, {
+        ...approval,
+        skipsModel: followsUp || !needsAnswer,
+        hasFollowUp: followsUp,
+      })
+    : { turn, ...toChange(turn, prompt, prompt.continued, { skipsModel: true, mayHaveRun: true }) }
   const { contexts } = findApproval() ?? approval
   const state = applyWrite(ctx.state, write)
-  setState(ctx, followsUp ? withFollowUps(state, [{ turn, messageId, toolCallId, contexts }], ctx.sentAt) : state)
-  return !followsUp
+  if (!followsUp || (runsAgent && !hasSkippedModel(ctx))) {
+    setState(ctx, state)
+    return true
+  }
+  const outcome = runsAgent ? outcomeToRepeat(AgentRun.of(ctx), write.decided?.call as Part, contexts) : undefined
+  setState(ctx, withFollowUps(state, [{ turn, messageId, toolCallId, contexts, outcome }], ctx.sentAt))
+  return false
 }
 
 /**
  * A failed turn stays open, because only the route can read what remains of its answer. A follow-up behind it therefore
- * stores its answer as a deferred write. Returns false if no such follow-up waits.
+ * stores its answer as a deferred write. Returns false if it has stored no answer.
  */
 export async function followUpAfterFailure(
   ctx: TurnContext,
@@ -69,47 +81,33 @@ export async function followUpAfterFailure(
   ctx.state = { ...ctx.state, open: { ...open, followUps: open.followUps.filter((each) => each !== followUp) } }
   const prompt = promptForResult(ctx.state, followUp)
   if (prompt === undefined) return false
-  const write = await runOutsideTurn(ctx, agent, prompt, { body, user, contexts: followUp.contexts, skipsModel: false })
-  setState(ctx, applyWrite(ctx.state, write))
-  return true
+  const write = await runOutsideTurn(ctx, agent, prompt, { body, user, ...startOfFollowUp(prompt, followUp) })
+  const substitute = hasSkippedModel(ctx) && (await withoutRepeat(ctx, followUp, { body, user }))
+  setState(ctx, substitute ? withFollowUps(ctx.state, [substitute], ctx.sentAt) : applyWrite(ctx.state, write))
+  return !substitute
 }
 
-/** Unlike a send, an enqueue is not rolled back if the attempt fails. */
-function enqueue<Type extends 'answer' | 'write'>(
-  ctx: TurnContext,
-  type: Type,
-  message: ChatMessages[Type],
-): Promise<unknown> {
-  const { turn } = message
-  const options = { idempotencyKey: `${type}:${turn}`, ...(type === 'answer' && { metadata: { chatTurn: turn } }) }
-  return ctx.enqueue(messageJob(draftOf(ctx).entity, ctx.key, type), message as unknown, options)
-}
+const hasSkippedModel = (ctx: TurnContext): boolean => AgentRun.of(ctx).chat?.skipsModel === true
 
 async function runOutsideTurn(ctx: TurnContext, agent: Agent, prompt: CallPrompt, run: CallRun): Promise<Write> {
   const { earlier, continued, position } = prompt
   const { jobId } = ctx
-  const { skipsModel } = run
   const toolCallId = String(continued.parts[position]?.toolCallId)
-  // A dead letter changes no state, so a paid refund would wait forever.
-  const sendBackup = async (answer: UiMessage = continued): Promise<void> => {
-    if (!hasResult(answer.parts[position] as Part)) return
-    const { append = [], ...change } = toChange(jobId, prompt, answer, { skipsModel, mayHaveRun: false })
-    const closed = append.map((message) => closeAnswer(message, () => false)).filter(hasContent)
-    const turn = `${jobId} ${digestOf(answer.parts.map(({ state }) => state))}`
-    await AgentRun.of(ctx).startOwnCall(() =>
-      enqueue(ctx, 'write', { turn, backupOf: jobId, ...change, append: closed }),
-    )
-  }
+  const changeOf = (answer: UiMessage, mayHaveRun: boolean) =>
+    toChange(jobId, prompt, answer, { skipsModel: hasSkippedModel(ctx), mayHaveRun })
   const { recorder, message, continuation } = await runAgent(ctx, agent, {
-    ...run,
     messages: [...earlier, continued],
+    ...run,
     continued,
     deadlines: [[toolCallId, 0]],
     decidedCall: toolCallId,
     messageId: jobId,
-    onToolChange: sendBackup,
+    async onToolChange(answer = continued) {
+      if (hasResult(answer.parts[position] as Part))
+        await sendBackup(ctx, answer, { backupOf: jobId, ...changeOf(answer, false) })
+    },
   })
-  const change = toChange(jobId, prompt, message ?? continued, { skipsModel, mayHaveRun: recorder.hasUnfinishedCalls })
+  const change = changeOf(message ?? continued, recorder.hasUnfinishedCalls)
   return { turn: jobId, ...change, ...(change.append?.length && { continuation }) }
 }
 

@@ -75,9 +75,8 @@ export function handleChat<Message, Context = AppContext>(
     ask: (ask, ctx: TurnContext) => setState(ctx, applyAsk(ctx.state, ask)),
     write: (write, ctx: TurnContext) => setState(ctx, applyWrite(ctx.state, write)),
     async answer(request, ctx: TurnContext) {
-      if (ctx.state.open?.turn === request.turn) await answerTurn(ctx, agentOf(ctx), request)
-      else if (!(await followUpAfterFailure(ctx, agentOf(ctx), request))) return
-      await finish(ctx, false)
+      const respond = ctx.state.open?.turn === request.turn ? answerTurn : followUpAfterFailure
+      if (await respond(ctx, agentOf(ctx), request)) await finish(ctx, false)
     },
     async stop(stop, ctx: TurnContext) {
       const endsTurn = ctx.state.open?.turn === stop.turn

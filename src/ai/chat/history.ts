@@ -81,8 +81,14 @@ export function applyWrite(state: ChatState, write: Write): ChatState {
   return state.open === null ? endTurn(accepted) : { ...accepted, messages: withResults(state.messages, write) }
 }
 
-const isObsoleteBackup = ({ turns, messages }: ChatState, { backupOf, decided }: Write): boolean =>
-  backupOf !== undefined && (turns.includes(backupOf) || !messages.some(({ id }) => id === decided?.messageId))
+/** The entry in `turns` for a follow-up whose partial answer no stop has stored. */
+const lostAnswer = (turn: string): string => `lost ${turn}`
+
+function isObsoleteBackup({ turns, messages }: ChatState, { backupOf, followsUp, decided }: Write): boolean {
+  if (backupOf === undefined) return false
+  const isStored = followsUp === undefined ? turns.includes(backupOf) : !turns.includes(lostAnswer(backupOf))
+  return isStored || !messages.some(({ id }) => id === (followsUp ?? decided?.messageId))
+}
 
 function withWrite(state: ChatState, write: Write): ChatState {
   const { messages: base = state.messages, remove, append = [], continuation } = write
@@ -123,9 +129,11 @@ export function removesApproval(state: ChatState, ask: Ask): boolean {
 }
 
 /** Ends a turn that has no stop. Only a new question brings back the messages that the turn was to replace. */
-function stopUnseen(state: ChatState, question: UiMessage): ChatState {
+function stopUnseen(earlier: ChatState, question: UiMessage): ChatState {
+  const { turn = '', followUps } = earlier.open ?? {}
+  const state = followUps?.some((each) => each.turn === turn) ? withTurn(earlier, lostAnswer(turn)) : earlier
   const isKnown = state.messages.some(({ id }) => id === question.id)
-  return isKnown ? endTurn(state) : applyStop(state, { turn: state.open?.turn ?? '' })
+  return isKnown ? endTurn(state) : applyStop(state, { turn })
 }
 
 /** Returns the same state if the request is a duplicate, or would change messages that its page has not seen. */

@@ -46,7 +46,9 @@ function extend(earlier: Prediction, jobs: readonly SequenceJob[]): Prediction {
     // The job of a decision will change the version, and will make its own backups unnecessary.
     if (type === 'approval') isDeciding ||= state.approvals?.some((each) => each.id === entity?.task?.name) === true
     const { version, backupOf } = input as Write
-    if (type === 'write' && !(isDeciding && (version || backupOf))) state = applyWrite(state, input as Write)
+    // A follow-up that is still running does the same.
+    const isPremature = backupOf === undefined ? isDeciding && version : isDeciding || answers.has(backupOf)
+    if (type === 'write' && !isPremature) state = applyWrite(state, input as Write)
   }
   return { ...earlier, state, answers, isDeciding }
 }

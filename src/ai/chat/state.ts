@@ -1,6 +1,7 @@
 /** The stored state of a chat. Workers of release 0.8.0 copy the optional fields without reading them. */
 import { hash } from 'node:crypto'
 import type { Part, UiMessage } from '../sdk.ts'
+import type { ToolOutcome } from '../tool-errors.ts'
 import { type CallAddress, isAwaited } from './protocol.ts'
 import type { StoredContexts } from './tool-contexts.ts'
 
@@ -30,6 +31,8 @@ export interface ServerApproval extends CallAddress, Asker {
 export interface FollowUp extends CallAddress {
   readonly turn: string
   readonly contexts: StoredContexts
+  /** Set if the SDK must receive the result from the tool again. It omits an output that the history has. */
+  readonly outcome?: ToolOutcome | undefined
 }
 
 interface OpenTurn {
@@ -52,6 +55,11 @@ export interface Write {
   readonly decided?: { readonly messageId: string; readonly call: Part; readonly added?: readonly Part[] }
   /** The job that has made this backup. The write applies only if that job has not completed. */
   readonly backupOf?: string
+  /**
+   * The message with the call, in the backup of a follow-up. `backupOf` is then its turn, and the write applies only if
+   * a question has ended that turn without a stop. Release 0.9.0 ignores such a write.
+   */
+  readonly followsUp?: string
   readonly continuation?: Continuation
 }
 

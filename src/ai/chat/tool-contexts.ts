@@ -17,6 +17,12 @@ export interface StoredContexts {
 /** Version 6 has one context for all tools. No provider accepts this text as the name of a tool. */
 const ALL_TOOLS = 'all tools'
 
+const WHOLE_CONTEXT = 'whole context'
+
+/** True if the contexts have changes that only the call of a tool can restore before `prepareStep`. */
+export const needsCallToRestore = ({ byTool }: StoredContexts): boolean =>
+  byTool.some(([, { objects }]) => objects.length > 0) && !byTool.some(([name]) => name.startsWith(WHOLE_CONTEXT))
+
 export class ToolContexts {
   readonly #changes: Map<string, ContextChanges>
   readonly #snapshots = new Map<string, ContextSnapshot>()
@@ -49,7 +55,7 @@ export class ToolContexts {
 
   /** Restores the argument of `durableContext`. */
   restoreWhole(context: object): void {
-    const name = `whole context ${++this.#wholeContexts}`
+    const name = `${WHOLE_CONTEXT} ${++this.#wholeContexts}`
     this.#restore(name, context)
     if (this.#changes.has(name)) this.#stale.clear()
   }
@@ -75,6 +81,10 @@ export class ToolContexts {
 
   hasOwnChanges(toolName: string): boolean {
     return this.#changes.has(toolName)
+  }
+
+  isStorable(): boolean {
+    return [...this.#snapshots.values()].every((snapshot) => snapshot.changes().unstorable === undefined)
   }
 
   toStored(answer: UiMessage | undefined): StoredContexts {
