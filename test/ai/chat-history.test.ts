@@ -1,4 +1,7 @@
 /** Imports, writes, removals and regenerations. */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import type { UIMessage } from 'ai'
 import { connect } from 'holdfast'
 import { chatHistory, defineChat } from 'holdfast/ai'
@@ -187,6 +190,39 @@ test('reads back more waiting writes than one page of jobs, and reads each of th
   expect((await chatHistory(hf, support, 'one').read()).messages).toEqual(messages)
   const readIds = ask.mock.calls.flatMap(([name, request]) => (name === 'job.get' ? Object(request).ids : []))
   expect(readIds).toHaveLength(messages.length)
+})
+
+test('remembers the waiting writes of large chats only up to a total size', async () => {
+  const hf = await connect('memory:')
+  onTestFinished(() => hf.close())
+  const ask = vi.spyOn(clientInternals(hf).engine.backend, 'ask')
+  for (const id of ['old', 'new']) {
+    await chatHistory(hf, support, id).write({ append: [{ ...REPLY, metadata: 'x'.repeat(9_000_000) }] })
+    await chatHistory(hf, support, id).read()
+  }
+  const readsJobs = async (id: string) => {
+    ask.mockClear()
+    await chatHistory(hf, support, id).read()
+    return ask.mock.calls.some(([name]) => name === 'job.get')
+  }
+  expect([await readsJobs('new'), await readsJobs('old')]).toEqual([false, true])
+})
+
+test('shows the writes of another client, and a deletion between waiting writes', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'chat-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  const url = `sqlite:${join(folder, 'chat.db')}`
+  const [hf, other] = [await connect(url), await connect(url)]
+  for (const client of [hf, other]) onTestFinished(() => client.close())
+  const history = chatHistory(hf, support, 'one')
+  await history.write({ append: OLD })
+  const { version } = await history.read()
+  await chatHistory(other, support, 'one').write({ append: [REPLY] })
+  expect(transcriptOf(await history.read())).toBe('Vegan / Noted / Operator')
+  await expect(history.write({ version, messages: [] })).rejects.toMatchObject({ code: 'INVALID_STATE' })
+  await other.entity(support, 'one').delete()
+  await history.write({ append: [REPLY] })
+  expect(transcriptOf(await history.read())).toBe('Operator')
 })
 
 test('shows neither a cancelled write nor the changes that a reader makes to its result', async () => {

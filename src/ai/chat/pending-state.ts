@@ -11,11 +11,13 @@ import { batchesOf } from '../../core/values/chunks.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import { DELETE_MESSAGE, ERASE_MESSAGE } from '../../entities/header.ts'
 import { type Ask, applyAsk, applyStop, applyWrite, type Stop } from './history.ts'
+import { measureJson } from './size-limit.ts'
 import { type ChatState, newChat, type Write } from './state.ts'
 
 export const FAILED_STATES: readonly JobState[] = ['dlq', 'cancelled']
-/** The number of chats whose prediction a client remembers. Each can have the size of a payload. */
+/** The limits of a client's cache. The latest prediction stays even if it is larger. */
 const CACHE_SIZE = 16
+const CACHE_BYTES = LIMITS.payloadBytes
 
 type SequenceJob = JobRecord & { readonly input?: unknown }
 
@@ -30,8 +32,18 @@ interface Prediction {
   readonly isDeciding: boolean
 }
 
+type Cache = Map<string, Prediction & { readonly bytes: number }>
+
 /** The input of a job never changes, so each read of a backlog needs only the jobs that were added since. */
-const caches = new WeakMap<Holdfast, Map<string, Prediction>>()
+const caches = new WeakMap<Holdfast, Cache>()
+
+function evict(cache: Cache): void {
+  let total = 0
+  for (const [index, [key, { bytes }]] of [...cache].reverse().entries()) {
+    total += bytes
+    if (index >= CACHE_SIZE || (index > 0 && total > CACHE_BYTES)) cache.delete(key)
+  }
+}
 
 function extend(earlier: Prediction, jobs: readonly SequenceJob[]): Prediction {
   let { state, isDeciding } = earlier
@@ -69,7 +81,7 @@ export async function predictChat(
 ): Promise<Pick<Prediction, 'state' | 'answers'>> {
   const { backend } = clientInternals(hf).engine
   const { type: name, queue } = entity.job
-  const cache = caches.get(hf) ?? new Map<string, Prediction>()
+  const cache: Cache = caches.get(hf) ?? new Map()
   caches.set(hf, cache)
   const cacheKey = JSON.stringify([queue, name, key])
   const ids = await readSequence(backend, { queue, name, key })
@@ -96,7 +108,9 @@ export async function predictChat(
   }
   cache.delete(cacheKey)
   // An input stays a reference while the blob store is unavailable.
-  if (ids.length > 0 && !jobs.some(({ input }) => input instanceof BlobReference)) cache.set(cacheKey, prediction)
-  for (const oldest of [...cache.keys()].slice(0, -CACHE_SIZE)) cache.delete(oldest)
+  if (ids.length === 0 || jobs.some(({ input }) => input instanceof BlobReference)) return prediction
+  const added = measureJson([known ? null : stored, jobs.map(({ input }) => input)], CACHE_BYTES)
+  cache.set(cacheKey, { ...prediction, bytes: (known?.bytes ?? 0) + added })
+  evict(cache)
   return prediction
 }

@@ -22,20 +22,25 @@ function ownBytes(value: unknown): number {
   return Object.values(value).reduce((bytes: number, member) => bytes + bufferBytes(member), 1)
 }
 
-/** Stops at the limit, so it needs little memory for a value of any size. The codec would refuse some valid messages. */
-export function refuseOversized(messages: unknown, payloadBytesMax: number): void {
+/** Returns a lower bound of the size of the JSON. It stops above `bytesMax`, so it needs little memory for any value. */
+export function measureJson(root: unknown, bytesMax: number): number {
   let bytes = 0
   function measure(this: unknown, key: string, value: unknown): unknown {
     const isOmitted = value === undefined || typeof value === 'function' || typeof value === 'symbol'
     if (Array.isArray(this)) bytes += ownBytes(value)
     else if (!isOmitted) bytes += key.length + ownBytes(value)
-    if (bytes > payloadBytesMax) throw chatTooLarge(payloadBytesMax)
+    if (bytes > bytesMax) throw new RangeError('too large')
     return typeof value === 'object' || isOmitted ? value : 0
   }
   try {
-    JSON.stringify(messages, measure)
-  } catch (error) {
+    JSON.stringify(root, measure)
+  } catch {
     // The validation of the messages reports any other error, with its field.
-    if (bytes > payloadBytesMax) throw error
   }
+  return bytes
+}
+
+/** The codec would refuse some valid messages. */
+export function refuseOversized(messages: unknown, payloadBytesMax: number): void {
+  if (measureJson(messages, payloadBytesMax) > payloadBytesMax) throw chatTooLarge(payloadBytesMax)
 }
