@@ -42,23 +42,36 @@ export function durableModel<LanguageModel extends string | { readonly specifica
       settings.run.modelUse ??= 'inspected'
       return settings.model.specificationVersion
     },
-    doGenerate: (request: CallOptions) => generateDurably(settings, request),
+    doGenerate: (request: CallOptions) =>
+      skipsAnswer(settings, request, false)
+        ? Promise.resolve({ ...EMPTY_ANSWER, content: [], warnings: [] })
+        : generateDurably(settings, request),
     doStream: (request: CallOptions) =>
-      skipAnswer(settings, request) ?? streamDurably(settings, restrictTools(settings, request)),
+      skipsAnswer(settings, request, true)
+        ? Promise.resolve({ stream: ReadableStream.from([{ type: 'finish', ...EMPTY_ANSWER }]) })
+        : streamDurably(settings, restrictTools(settings, request)),
   }
   const get = (_: object, key: string | symbol): unknown =>
     Reflect.get(Object.hasOwn(overrides, key) ? overrides : settings.model, key)
   return new Proxy(overrides, { get, has: (_, key) => key in settings.model }) as Exclude<LanguageModel, string>
 }
 
-/** The SDK cannot run an approved tool without calling the model afterwards, so that call gets an empty answer. */
-function skipAnswer({ run }: ModelSettings, { prompt }: CallOptions): ReturnType<typeof streamDurably> | undefined {
-  if (!run.chat?.skipsModel || run.scope.key !== null || prompt.at(-1)?.role !== 'tool') return undefined
-  run.modelUse = 'called'
-  const usage = { inputTokens: { total: 0 }, outputTokens: { total: 0 } }
-  return Promise.resolve({
-    stream: ReadableStream.from([{ type: 'finish', finishReason: { unified: 'stop' }, usage }]),
-  })
+const EMPTY_ANSWER = {
+  finishReason: { unified: 'stop' },
+  usage: { inputTokens: { total: 0 }, outputTokens: { total: 0 } },
+}
+
+/**
+ * The SDK cannot run an approved tool without calling the model afterwards, so that call gets an empty answer.
+ * `prepareStep` or a middleware may have changed the end of its prompt. No call with tools may pass after the approved
+ * one, because the follow-up would repeat its effects.
+ */
+function skipsAnswer({ run }: ModelSettings, { prompt, tools }: CallOptions, isStream: boolean): boolean {
+  if (!run.chat?.skipsModel || run.scope.key !== null) return false
+  const endsWithResult = prompt.at(-1)?.role === 'tool'
+  const skips = tools?.length ? endsWithResult || run.chat.outcome !== undefined : endsWithResult && isStream
+  if (skips) run.modelUse = 'called'
+  return skips
 }
 
 const restrictTools = ({ run, emits }: ModelSettings, request: CallOptions): CallOptions =>

@@ -1,4 +1,5 @@
 /** Tools with `approver: 'server'`. */
+import type { LanguageModelMiddleware } from 'ai'
 import type { Holdfast } from 'holdfast'
 import { answerApproval, type ChatHistory, chatResponse, durableModel, durableTools } from 'holdfast/ai'
 import { describe, expect, test, vi } from 'vitest'
@@ -363,6 +364,33 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     expect(JSON.stringify(model.doStreamCalls.at(-1)?.prompt)).toContain(text)
     expect(execute).toHaveBeenCalledOnce()
   })
+
+  test.each(['a longer prompt', 'a simulated stream'])(
+    'asks the model once after an approval, with %s',
+    async (kind) => {
+      const script = vi.fn((_: unknown, call: number) => [call === 1 ? REFUND : 'OK', finish()])
+      const mock = sdk.mockModel(script)
+      const app = await serve(async ({ messages }, ctx) => {
+        const middleware: LanguageModelMiddleware =
+          kind === 'a simulated stream'
+            ? ai.simulateStreamingMiddleware()
+            : {
+                transformParams: async ({ params }) => ({
+                  ...params,
+                  prompt: [...params.prompt, { role: 'user', content: [{ type: 'text', text: 'Be brief' }] }],
+                }),
+              }
+        const model = ai.wrapLanguageModel({ model: durableModel(ctx, mock), middleware })
+        const tools = durableTools(ctx, { refund: newRefund() }, BY_SERVER)
+        return ai.streamText({ ...(await settingsOf(messages)), model, tools }).toUIMessageStream()
+      })
+      await app.page.sendMessage({ text: 'Hi' })
+      await decide(app)
+      await eventually(() => app.onFinish.mock.calls.length === 2, 'the answer')
+      await expectTranscript(app.page, 'Hi / output-available OK')
+      expect(script).toHaveBeenCalledTimes(2)
+    },
+  )
 
   test('gives each approved call the context that the calls before it have changed', async () => {
     const model = sdk.mockModel(usingTools(...['a', 'b', 'c'].map((toolCallId) => ({ ...REFUND, toolCallId }))))
