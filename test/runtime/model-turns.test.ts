@@ -24,11 +24,27 @@ interface Start extends Input {
   readonly at: number
 }
 
-/** The worker has one GPU, and the first model is loaded. `firstLoadMs` is how long each model took at startup. */
-async function start(modelJobs: readonly JobContract[], { inline = [] as JobContract[], firstLoadMs = LOAD_MS } = {}) {
+interface Options {
+  readonly inline?: readonly JobContract[]
+  /** How long each model took at startup. */
+  readonly firstLoadMs?: number
+  /** A further job type of the last model. */
+  readonly sibling?: JobContract
+  /** The job type whose model fails to load. */
+  readonly broken?: JobContract
+  readonly failsToReadFront?: boolean
+}
+
+/** The worker has one GPU, and the first model is loaded. */
+async function start(modelJobs: readonly JobContract[], options: Options = {}) {
+  const { inline = [], firstLoadMs = LOAD_MS, sibling, broken, failsToReadFront } = options
   const pass = (ms: number) => new Promise<void>((resolve) => process.set(resolve, ms))
   const { world, process, client } = virtualClient((store) => ({
-    call: (type, request) => pass(1).then(() => store.call(type, request)),
+    call: async (type, request) => {
+      await pass(1)
+      if (failsToReadFront && type === 'queue.front') throw new Error('the read failed')
+      return store.call(type, request)
+    },
   }))
   const hf = await client
   const started: Start[] = []
@@ -39,23 +55,23 @@ async function start(modelJobs: readonly JobContract[], { inline = [] as JobCont
       queueMicrotask(model.onChange)
     }
   }
-  const models = modelJobs.map((_job, index) => ({
+  const models = modelJobs.map((job, index) => ({
     ...{ footprint: { gpu: 1 }, limit: 1, loadMs: firstLoadMs, awaitsClaim: false },
     ...{ loadedCount: index === 0 ? 1 : 0, pendingCount: 0, pinCount: 0 },
     onChange: (): void => undefined,
     pin(change: number): void {
       this.pinCount += change
     },
-    async addCopy(): Promise<null> {
+    async addCopy(): ReturnType<Model['addCopy']> {
       evict()
       this.pendingCount = 1
       await pass(LOAD_MS)
-      Object.assign(this, { pendingCount: 0, loadedCount: 1, loadMs: LOAD_MS })
+      Object.assign(this, { pendingCount: 0, loadedCount: job === broken ? 0 : 1, loadMs: LOAD_MS })
       queueMicrotask(this.onChange)
-      return null
+      return job === broken ? { code: 'HANDLER_MODULE_INVALID', message: 'broken' } : null
     },
   }))
-  const handlers = [...modelJobs, ...inline].map((job) => {
+  const handlers = [...modelJobs, ...(sibling ? [sibling] : []), ...inline].map((job) => {
     const run = async (input: unknown): Promise<void> => {
       if (inline.includes(job)) evict()
       started.push({ ...(input as Input), type: job.type, at: world.time })
@@ -66,7 +82,8 @@ async function start(modelJobs: readonly JobContract[], { inline = [] as JobCont
   // A pool would announce its models before the first claim.
   const spy = vi.spyOn(Admission.prototype, 'planClaim').mockImplementation(function (this: Admission, ...args) {
     spy.mockRestore()
-    this.setModels(new Map(models.map((model, index): [AnyHandler, Model] => [handlers[index] as AnyHandler, model])))
+    const ofHandlers = sibling ? [...models, ...models.slice(-1)] : models
+    this.setModels(new Map(ofHandlers.map((model, index) => [handlers[index] as AnyHandler, model])))
     return this.planClaim(...args)
   })
   onTestFinished(() => spy.mockRestore())
@@ -81,7 +98,7 @@ async function start(modelJobs: readonly JobContract[], { inline = [] as JobCont
     await until(() => started.some(({ type }) => type === job.type))
     return started.find(({ type }) => type === job.type) as Start
   }
-  return { world, started, add, until, firstOf, wait: (ms: number) => settledAt(world, pass(ms)) }
+  return { hf, world, started, add, until, firstOf, wait: (ms: number) => settledAt(world, pass(ms)) }
 }
 
 const times = (count: number, ...jobs: JobContract[]): JobContract[] => Array(count).fill(jobs).flat()
@@ -134,6 +151,41 @@ it('gives another queue its turn, while a lower priority waits', async () => {
   const turns = started.map(({ type }) => type).filter((type, index, all) => type !== all[index - 1])
   expect(turns.slice(0, 4)).toEqual(['faces', 'film', 'faces', 'film'])
   expect(started.filter(({ type }) => type === 'faces')).toHaveLength(100)
+})
+
+// Guarantees: W17.
+it('gives a model its turn for another queue, although it also has a job with a lower priority', async () => {
+  const { add, firstOf } = await start([faces, search], { sibling: film })
+  await add([search], -1)
+  await add(times(200, faces))
+  const addedAt = await add([film])
+  expect((await firstOf(film)).at - addedAt).toBeLessThan(15_000)
+})
+
+it.each([3_000, 10_000])('gives the next rate limit tokens to urgent jobs, at one job in %i ms', async (per) => {
+  // The model of the backlog starts cold, so that the store reports its jobs as skipped.
+  const { hf, world, started, add, until } = await start([search, faces])
+  await settledAt(world, hf.setPolicy('default', { rate: { limit: 1, per } }))
+  await add(times(20, faces))
+  await until(() => started.length === 1)
+  await add(times(3, search), 1)
+  await until(() => started.length === 5)
+  expect(started.map(({ type }) => type)).toEqual(['faces', 'search', 'search', 'search', 'faces'])
+})
+
+it('gives a model whole turns while the model of an urgent job fails to load', async () => {
+  const { started, add, wait } = await start([faces, search], { broken: search })
+  await add(times(200, faces))
+  await add([search], 1)
+  await wait(60_000)
+  expect(started.length).toBeGreaterThan(75)
+})
+
+it('takes turns if the priorities cannot be read', async () => {
+  const { add, firstOf } = await start([faces, search], { failsToReadFront: true })
+  await add(times(200, faces))
+  const addedAt = await add([search], 1)
+  expect((await firstOf(search)).at - addedAt).toBeLessThan(15_000)
 })
 
 it('runs a job after each load, although urgent jobs keep arriving', async () => {

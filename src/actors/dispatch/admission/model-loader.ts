@@ -15,7 +15,7 @@ import type { JobActor } from '../../attempt/job-actor.ts'
 import type { Model } from '../../pool/model.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type ResourceKey } from './capacity.ts'
 import { ModelState } from './model-turns.ts'
-import { type Front, outranks, readFronts } from './priorities.ts'
+import { type Front, outranks, queuesWithJobsOf, readFronts } from './priorities.ts'
 import { checkIntervalMs, type ReservationOptions } from './reservation.ts'
 
 /** All cold peers see the same job. The number of those that load grows by this factor with each load time. */
@@ -233,9 +233,10 @@ export class ModelLoader {
     wake()
   }
 
-  #report({ handlers }: ModelState, failure: Failure | null): void {
+  #report(state: ModelState, failure: Failure | null): void {
+    state.isBroken = failure !== null
     const failures = this.#options.env.pool?.moduleFailures
-    for (const { contract: job, module } of handlers.filter((handler) => handler.kind === 'thread')) {
+    for (const { contract: job, module } of state.handlers.filter((handler) => handler.kind === 'thread')) {
       if (failure === null) failures?.recordLoaded({ job, module })
       else failures?.recordFailure({ job, module }, failure)
     }
@@ -257,17 +258,19 @@ export class ModelLoader {
     // The next claim reports an unavailable store.
     const reply = await env.backend.ask('queue.skipped', { queues }).catch(() => null)
     const skipped = groupBy(reply?.types ?? [], (entry) => env.handlers.get(entry))
-    const withJobs = [...states].filter(({ handlers }) => handlers.some((handler) => skipped.has(handler)))
+    const skippedIn = ({ handlers }: ModelState): readonly string[] =>
+      handlers.flatMap((handler) => skipped.get(handler) ?? []).map(({ queue }) => queue)
+    const withJobs = [...states].filter((state) => skippedIn(state).length > 0)
     const contested = this.#isStopped ? [] : this.#contestedQueuesOf([...this.#inUse, ...withJobs])
-    this.#setFronts(contested.length === 0 ? new Map() : await readFronts(env, contested))
+    this.#setFronts(contested.length === 0 ? new Map() : await readFronts(env, contested), skippedIn)
     this.#checking = null
     if (this.#isStopped) return
     const waited = [...this.#waiting.keys()]
     for (const state of states) {
-      state.queues = state.handlers.flatMap((handler) => skipped.get(handler) ?? []).map(({ queue }) => queue)
-      const hasJobs = state.queues.length > 0 || (state.isCold && state.outranked.length > 0)
+      const isUrgent = state.isCold && state.outranked.length > 0
+      state.queues = [...skippedIn(state), ...(isUrgent ? queuesWithJobsOf(state.handlers, this.#fronts) : [])]
       if (reply === null) this.#omitted.add(state)
-      else if (reply.types.length >= DEFERRED_TYPES_MAX || hasJobs) this.#markWaiting(state)
+      else if (reply.types.length >= DEFERRED_TYPES_MAX || state.queues.length > 0) this.#markWaiting(state)
       else {
         if (state.failedLoads === 0) Object.assign(state, { vainLoads: 0, notBefore: 0 })
         this.#forget(state)
@@ -276,7 +279,7 @@ export class ModelLoader {
     const onTimer = (): void => {
       this.#timer = null
       if (this.#omitted.size + this.#waiting.size > 0 || this.#isContested) void this.#check()
-      else this.#setFronts(new Map())
+      else this.#setFronts(new Map(), () => [])
     }
     this.#timer = env.timers.set(onTimer, checkIntervalMs(queues))
     this.review()
@@ -296,20 +299,28 @@ export class ModelLoader {
   /** Returns the queues of the models that share a queue with a handler which could be waiting for their place. */
   #contestedQueuesOf(states: readonly ModelState[]): readonly string[] {
     const { env, queues } = this.#options
+    const mayWait = (rival: ModelState): boolean =>
+      rival.isCold || this.#waiting.has(rival) || this.#now < rival.throttledUntil
     return states.flatMap((state) => {
       const own = queues.filter((queue) => state.handlers.some(({ contract }) => contract.queue === queue))
       const contenders = [
-        ...state.rivals.flatMap((rival) => (rival.isCold || this.#waiting.has(rival) ? rival.handlers : [])),
+        ...state.rivals.flatMap((rival) => (mayWait(rival) ? rival.handlers : [])),
         ...(this.#isKept(state) ? env.handlers.values().filter((handler) => this.#displaces(handler, state)) : []),
       ]
       return contenders.some(({ contract }) => own.includes(contract.queue)) ? own : []
     })
   }
 
-  #setFronts(fronts: ReadonlyMap<string, Front>): void {
+  #setFronts(fronts: ReadonlyMap<string, Front>, skippedIn: (state: ModelState) => readonly string[]): void {
     this.#fronts = fronts
+    // A model keeps its turns if it also has jobs whose priorities are unknown, for example in a queue that was not read.
+    const ranked = this.#states.filter((state) =>
+      skippedIn(state).every((queue) => queuesWithJobsOf(state.handlers, fronts).includes(queue)),
+    )
     for (const state of this.#states)
-      state.outranked = state.rivals.filter((rival) => outranks(state.handlers, rival.handlers, fronts))
+      state.outranked = state.rivals.filter(
+        (rival) => state.mayOutrank && ranked.includes(rival) && outranks(state.handlers, rival.handlers, fronts),
+      )
   }
 
   #markWaiting(state: ModelState): void {

@@ -41,9 +41,11 @@ export class ModelState {
   /** How many copies may load at once. The store does not say how many jobs wait, so each load raises it by one. */
   parallelLoads = 1
   failedLoads = 0
+  /** True from repeated failures to load a first copy until a load succeeds. */
+  isBroken = false
   vainLoads = 0
   notBefore = 0
-  /** The queues in which the last check found skipped jobs of the model. */
+  /** The queues in which the last check found skipped or urgent jobs of the model. */
   queues: readonly string[] = []
   /** Until then, an empty claim may only mean that the model's job waits for a limit of its queue. */
   throttledUntil = 0
@@ -93,7 +95,18 @@ export class ModelState {
   }
 
   isInUse(now: number): boolean {
-    return !this.isCold && (this.model.pinCount > 0 || this.isBusy(now))
+    const isAwaited = this.rivals.some((rival) => this.#isThrottledAheadOf(rival, now))
+    return !this.isCold && (this.model.pinCount > 0 || this.isBusy(now) || isAwaited)
+  }
+
+  /** The rival's jobs wait for the same limit of their queue, and would overtake this model's if the rival loaded. */
+  #isThrottledAheadOf(rival: ModelState, now: number): boolean {
+    return now < this.throttledUntil && this.outranked.includes(rival)
+  }
+
+  /** A job that this worker repeatedly fails to start must not end every turn of the other models. */
+  get mayOutrank(): boolean {
+    return !this.isCold || !(this.isBroken || this.vainLoads > 1)
   }
 
   /** A rival gets one claim after its load. A stream of urgent jobs would otherwise make every such load useless. */
@@ -102,10 +115,12 @@ export class ModelState {
   }
 
   recordThrottles({ jobs, throttled = [] }: ClaimResult, now: number): void {
+    const isOther = (type: string): boolean => !this.handlers.some(({ contract }) => contract.type === type)
     for (const { queue, inMs } of throttled) {
       if (!this.queues.includes(queue)) continue
       // If the limit let another job pass, no job of the model is first in line.
-      this.throttledUntil = jobs.some((job) => job.queue === queue) ? 0 : now + (inMs ?? 0) + THROTTLE_GRACE_MS
+      const isPassed = jobs.some((job) => job.queue === queue && isOther(job.type))
+      this.throttledUntil = isPassed ? 0 : now + (inMs ?? 0) + THROTTLE_GRACE_MS
     }
   }
 
@@ -131,7 +146,7 @@ export class ModelState {
       const { loadedCount, pinCount } = rival.model
       // A further copy of this model is not worth the last copy of a rival that has had a job recently.
       const keepsOne = hasClaimedJobs(rival) || (!this.isCold && now - rival.usedAt < rival.turnMs)
-      const hasTurn = rival.isBusy(now) && !this.endsTurnOf(rival)
+      const hasTurn = (rival.isBusy(now) && !this.endsTurnOf(rival)) || rival.#isThrottledAheadOf(this, now)
       const kept = hasTurn ? loadedCount : Math.min(loadedCount, keepsOne ? 1 : 0)
       add(room, rival.footprint, -Math.max(0, kept - pinCount))
     }

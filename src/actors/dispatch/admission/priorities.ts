@@ -26,6 +26,11 @@ export async function readFronts(env: Environment, queues: Iterable<string>): Pr
 export const prioritiesOf = ({ contract }: AnyHandler, front: Front): readonly number[] =>
   front.filter(({ type }) => type === contract.type).map(({ priority }) => priority)
 
+export const queuesWithJobsOf = (handlers: readonly AnyHandler[], fronts: ReadonlyMap<string, Front>): string[] =>
+  handlers
+    .filter((handler) => prioritiesOf(handler, fronts.get(handler.contract.queue) ?? []).length > 0)
+    .map(({ contract }) => contract.queue)
+
 /**
  * True if `others` have waiting jobs, and each of those is behind a job of `handlers` with a higher priority.
  * Priorities apply only within a queue, so that no queue can starve another.
