@@ -148,6 +148,22 @@ it('starts with a dead device, and lets two models share the healthy one', async
   expect(folder.loads.filter((load) => load.endsWith('1')).length).toBeLessThan(12)
 })
 
+it('retries a device after a failed load while a long job holds the other one', async () => {
+  const folder = new ModelFolder()
+  const handlers = [folder.gpuHandler(search, { concurrency: 1 }), folder.gpuHandler(faces, { idleTimeout: 1 })]
+  const worker = await hf.worker({ handlers, resources: TWO_GPUS })
+  const started = nextEvent(worker, 'progress')
+  const long = run(search, { until: 'go' })
+  await started
+  await eventually(() => folder.log.includes('teardown faces1'), 'the model is freed')
+  folder.create('dead1')
+  const output = run(faces, { create: 'go' })
+  await eventually(() => folder.loads.length === 3, 'a load fails')
+  await eventually(() => folder.loads.length === 4, 'the load is retried')
+  folder.remove('dead1')
+  expect(await Promise.all([long, output])).toMatchObject([onGpu('0'), onGpu('1')])
+})
+
 it('fails to start once a module has failed on every device', async () => {
   const folder = new ModelFolder()
   for (const name of ['dead0', 'dead1']) folder.create(name)

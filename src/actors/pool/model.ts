@@ -23,6 +23,9 @@ export interface Model {
   /** Called when `loadedCount` or `pendingCount` has changed. */
   onChange: () => void
   pin(change: 1 | -1): void
-  /** Loads another copy, and evicts idle copies of other models to make room. Resolves with null on success. */
-  addCopy(): Promise<Failure | null>
+  /**
+   * Loads another copy, and evicts idle copies of other models to make room. Resolves with null on success. A retry
+   * also accepts the `refused` devices.
+   */
+  addCopy(isRetry?: boolean): Promise<Failure | null>
 }

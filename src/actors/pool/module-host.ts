@@ -153,14 +153,14 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     this.#offerIdle()
   }
 
-  addCopy(): Promise<Failure | null> {
+  addCopy(isRetry = false): Promise<Failure | null> {
     return new Promise((resolve) => {
       const onDone = (result: LoadResult): void => {
         this.awaitsClaim = result.problem === null
         resolve(result.problem === null ? null : { code: 'HANDLER_MODULE_INVALID', message: result.problem })
         this.#onLoaded(this.#module, result)
       }
-      this.#load(this.#module, null, onDone, true)
+      this.#load(this.#module, null, onDone, true, isRetry)
     })
   }
 
@@ -389,7 +389,13 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     if (member.devices?.evict === null) this.#options.devices.markIdle(member.devices, () => this.#dismiss(member))
   }
 
-  #load(module: number, existing: PoolMember | null, onDone: (result: LoadResult) => void, isAhead = false): void {
+  #load(
+    module: number,
+    existing: PoolMember | null,
+    onDone: (result: LoadResult) => void,
+    isAhead = false,
+    isRetry = false,
+  ): void {
     const { devices, footprint, createMember } = this.#options
     const load: Load = { module, isAhead, member: existing, withdraw: () => undefined }
     const loadWith = async (lease: DeviceLease | null): Promise<LoadResult> => {
@@ -416,7 +422,8 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
         onDone(result)
         this.#announceChange()
       })
-    const preference = this.#preference
+    // A run that is already claimed must not wait for a device that another job uses.
+    const preference = isAhead && !isRetry ? this.#preference : { ...this.#preference, isStrict: false }
     this.#loads.add(load)
     if (isAhead) this.#offerIdle()
     if (this.#isStopped) onDone(STOPPED)

@@ -14,7 +14,7 @@ import { groupBy } from '../../../core/values/chunks.ts'
 import type { JobActor } from '../../attempt/job-actor.ts'
 import type { Model } from '../../pool/model.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type ResourceKey } from './capacity.ts'
-import { ModelState } from './model-turns.ts'
+import { backoffMs, ModelState } from './model-turns.ts'
 import { type Front, outranks, queuesWithJobsOf, readFronts } from './priorities.ts'
 import { checkIntervalMs, type ReservationOptions } from './reservation.ts'
 
@@ -64,7 +64,8 @@ export class ModelLoader {
       const keys = [...state.footprint.keys()]
       state.rivals = this.#states.filter((other) => other !== state && keys.some((key) => other.footprint.has(key)))
       state.model.onChange = () => {
-        if (state.isCold) state.changedAt = this.#now
+        // A failure on one device must not postpone the model's turn on another.
+        if (state.isCold && !state.refusesDevice) state.changedAt = this.#now
         // The backoff after failed loads is for further copies. `ModuleFailures` delays the first one.
         if (state.isCold && state.failedLoads > 0) state.notBefore = 0
         this.#isCheckUrgent = true
@@ -166,10 +167,14 @@ export class ModelLoader {
         ahead.some((other) => state.rivals.includes(other)) ||
         moreUrgent.some((rival) => rival.isCold && this.#waiting.has(rival))
       while (this.#booked.has(state) || (!isBehind && this.#mayBook(state))) {
-        this.#book(state)
+        this.#book(state, state.loadNeeds)
         const free = capacity.free()
         if ([...state.footprint.keys()].some((key) => amountOf(free, key) < 0)) break
         void this.#load(state)
+      }
+      if (!isBehind && this.#mayRetry(state)) {
+        this.#book(state, state.footprint)
+        void this.#load(state, true)
       }
       // A model that waits for more urgent jobs may wait indefinitely, so it must not hold up other models.
       const isNext = state.isCold && this.#waiting.has(state) && moreUrgent.length === 0
@@ -191,12 +196,18 @@ export class ModelLoader {
     return isDue || (isUseful && state.hasRoom(capacity.free(), this.#now, this.#hasClaimedJobs))
   }
 
+  /** The device may not have caused the failure, and the jobs on the other devices may run for hours. */
+  #mayRetry(state: ModelState): boolean {
+    if (!this.#waiting.has(state) || !state.needsCopy || !state.refusesDevice || this.#now < state.retryAt) return false
+    const free = add(new Map(this.#options.capacity.free()), this.#booked.get(state) ?? new Map(), 1)
+    return state.hasRoom(free, this.#now, this.#hasClaimedJobs, state.footprint)
+  }
+
   /** Replaces an earlier booking, because the devices that the model refuses can change. */
-  #book(state: ModelState): void {
-    const { loadNeeds } = state
+  #book(state: ModelState, amounts: Amounts): void {
     this.#unbook(state)
-    this.#booked.set(state, loadNeeds)
-    add(this.#options.capacity.booked, loadNeeds, 1)
+    this.#booked.set(state, amounts)
+    add(this.#options.capacity.booked, amounts, 1)
   }
 
   #unbook(state: ModelState): void {
@@ -205,7 +216,7 @@ export class ModelLoader {
     this.#booked.delete(state)
   }
 
-  async #load(state: ModelState): Promise<void> {
+  async #load(state: ModelState, isRetry = false): Promise<void> {
     const { capacity, wake } = this.#options
     const booked = this.#booked.get(state) as Amounts
     this.#booked.delete(state)
@@ -213,11 +224,12 @@ export class ModelLoader {
     this.#checking?.delete(state)
     this.#loading.push(state)
     const [wasCold, previousLoadMs] = [state.isCold, state.model.loadMs]
-    const failure = await state.model.addCopy()
+    const failure = await state.model.addCopy(isRetry)
     this.#loading.splice(this.#loading.indexOf(state), 1)
     add(capacity.booked, booked, -1)
     if (this.#isStopped) return
     state.failedLoads = failure === null ? 0 : state.failedLoads + 1
+    state.retryAt = this.#now + backoffMs(state.failedLoads)
     state.parallelLoads = failure === null ? state.parallelLoads + 1 : 1
     if (failure === null)
       Object.assign(state, {
@@ -227,8 +239,8 @@ export class ModelLoader {
         usedAt: this.#now,
         previousLoadMs,
       })
-    // Another thread or process can usually load a module that has failed once.
-    if (failure === null || (state.isCold && state.failedLoads > 1)) this.#report(state, failure)
+    // Another thread or process can usually load a module that has failed once, and so may another device.
+    if (failure === null || (state.isCold && state.failedLoads > 1 && !isRetry)) this.#report(state, failure)
     else if (state.failedLoads > 1) state.backOff(state.failedLoads - 1, this.#now)
     wake()
   }

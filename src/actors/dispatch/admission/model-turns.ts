@@ -21,6 +21,8 @@ const BACKOFF_MS = { first: 1_000, max: 60_000 }
 /** Claims may leave out a throttled queue, so a throttle counts for this long after its expected end. */
 const THROTTLE_GRACE_MS = 5_000
 
+export const backoffMs = (count: number): number => Math.min(BACKOFF_MS.max, BACKOFF_MS.first * 2 ** (count - 1))
+
 const toAmounts = (needs: Needs): Map<ResourceKey, number> =>
   new Map(Object.entries(needs).map(([name, amount]) => [name, toUnits(amount)]))
 
@@ -45,6 +47,8 @@ export class ModelState {
   isBroken = false
   vainLoads = 0
   notBefore = 0
+  /** From then on, the model may load on a device that it refuses, if it still waits for another. */
+  retryAt = 0
   /** The queues in which the last check found skipped or urgent jobs of the model. */
   queues: readonly string[] = []
   /** Until then, an empty claim may only mean that the model's job waits for a limit of its queue. */
@@ -63,6 +67,10 @@ export class ModelState {
   /** What must be free for the next load. The devices that it would refuse count as free, but are of no use to it. */
   get loadNeeds(): Amounts {
     return add(toAmounts(this.model.refused ?? {}), this.footprint, 1)
+  }
+
+  get refusesDevice(): boolean {
+    return Object.values(this.model.refused ?? {}).some((count) => count > 0)
   }
 
   get isCold(): boolean {
@@ -136,11 +144,11 @@ export class ModelState {
   }
 
   backOff(count: number, now: number): void {
-    this.notBefore = now + Math.min(BACKOFF_MS.max, BACKOFF_MS.first * 2 ** (count - 1))
+    this.notBefore = now + backoffMs(count)
   }
 
   /** True if a copy fits into `free` without evicting a copy that a rival is about to use. */
-  hasRoom(free: Amounts, now: number, hasClaimedJobs: (rival: ModelState) => boolean): boolean {
+  hasRoom(free: Amounts, now: number, hasClaimedJobs: (rival: ModelState) => boolean, needs = this.loadNeeds): boolean {
     const room = new Map(free)
     for (const rival of this.rivals) {
       const { loadedCount, pinCount } = rival.model
@@ -150,7 +158,7 @@ export class ModelState {
       const kept = hasTurn ? loadedCount : Math.min(loadedCount, keepsOne ? 1 : 0)
       add(room, rival.footprint, -Math.max(0, kept - pinCount))
     }
-    return [...this.loadNeeds].every(([key, units]) => units <= amountOf(room, key))
+    return [...needs].every(([key, units]) => units <= amountOf(room, key))
   }
 
   /** True if busy handlers must make room. A loaded model takes copies only from a rival that has more. */
