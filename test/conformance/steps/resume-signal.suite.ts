@@ -61,6 +61,18 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       expect(await replay.result({ timeout: 0 })).toEqual(['dead', 'queued', 'suspended'])
     })
 
+    it('does not take the signal of a sub-job for an escaped name', async () => {
+      const hf = await harness().connect()
+      const child = defineJob('child')
+      const handlers = [
+        handle(order, (_count, ctx) => ctx.invoke('child', child, null, { queue: 'escaped' })),
+        handle(child, () => 'done'),
+      ]
+      const job = await hf.enqueue(order, 0)
+      for (const queue of ['default', 'escaped', 'default']) await hf.runUntilEmpty({ queues: [queue], handlers })
+      expect(await job.result({ timeout: 0 })).toBe('done')
+    })
+
     it.each([{}, { resume: true }, { fromStep: 'start', queue: 'other' }, { resume: true, once: true }])(
       'keeps a signal for a replay with %o, and forwards a later one',
       async (options) => {

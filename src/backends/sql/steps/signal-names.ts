@@ -3,8 +3,8 @@
  * names and keys are validated as printable. Such a name is stored as JSON, after a prefix that applications cannot use.
  */
 
-/** Starts with `SUB_JOBS_SIGNAL_PREFIX`, which every release has reserved. */
-const ESCAPED = '~invoke/escaped/'
+/** The reserved `SUB_JOBS_SIGNAL_PREFIX` and an empty queue name. The signal of a sub-job names its queue there. */
+const ESCAPED = '~invoke//'
 
 export const toPostgresName = (name: string): string => (name.includes('\0') ? ESCAPED + JSON.stringify(name) : name)
 
