@@ -32,8 +32,12 @@ export type InputFor<Job, Input, Given> = [Job] extends [never]
 
 /** `Accepted` cannot widen a type that contains a type parameter, so the inferred `Input` decides in such code. */
 type GenericInput<Job, Input, Given> =
-  | WhileUndecided<Job, never, Input>
-  | ([Given] extends [object] ? WhileUndecided<Given, Declared<Job, 'input'>, Input> : never)
+  WhileUndecided<Job, never, Input> | GenericObject<Declared<Job, 'input'>, Given, Input>
+
+/** Accepts an `Inferred` if `Given` is an object, and a type parameter keeps it from being compared with `Expected`. */
+type GenericObject<Expected, Given, Inferred> = [Given] extends [object]
+  ? WhileUndecided<Given, Expected, Inferred>
+  : never
 
 /**
  * `never`, unless it depends on a type parameter whether `Left` extends `Right`. Until then it accepts a `Value`, because
@@ -44,9 +48,13 @@ type WhileUndecided<Left, Right, Value> = { readonly key: Value }[([Left] extend
   : never]
 
 /** The return value of a handler of `Job`. `Returned` is inferred from both the definition and the handler. */
-export type ReturnFor<Job, Returned> = [Returned] extends [Accepted<Declared<Job, 'returned'>, Returned>]
+export type ReturnFor<Job, Returned> = [Returned] extends [
+  Accepted<Declared<Job, 'returned'>, Returned> | GenericReturn<Job, Returned>,
+]
   ? MaybePromise<Returned>
-  : MaybePromise<NoInfer<Declared<Job, 'returned'>>>
+  : MaybePromise<NoInfer<Declared<Job, 'returned'> | GenericReturn<Job, Returned>>>
+
+type GenericReturn<Job, Returned> = GenericObject<Declared<Job, 'returned'>, Returned, Returned>
 
 type MaybePromise<Value> = Value | Promise<Value>
 

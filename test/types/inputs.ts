@@ -101,6 +101,13 @@ export function rejectsWrongGenericValues<In>(job: JobContract<In>, list: JobCon
   hf.enqueue(list, [good])
 }
 
+export function rejectsWrongGenericOutputs<Out>(job: JobContract<Mail, Mail, { item: Out; to: string }>, item: Out) {
+  // @ts-expect-error a field is missing
+  handle(job, async () => ({ item }))
+  // @ts-expect-error a field has the wrong type
+  handle(job, async () => ({ item, to: 1 }))
+}
+
 export function checksEveryCall(): void {
   // @ts-expect-error a field is missing
   hf.enqueueTx(tx, mail, partial)
@@ -242,6 +249,9 @@ export declare class ContextDecorator implements Pick<JobContext, 'enqueue' | 'i
 }
 
 export const wrappers = [
+  <Out>(job: JobContract<Mail, Mail, Set<Out>>) => handle(job, async () => new Set()),
+  <Out>(job: JobContract<Mail, Mail, { seen: Set<Out> }>) => handle(job, async () => ({ seen: new Set() })),
+  <Out>(job: JobContract<Mail, Mail, { seen: Map<string, Out> }>) => handle(job, (_input) => ({ seen: new Map() })),
   <In>(job: JobContract<{ seen: Set<In> }>) => hf.enqueue(job, { seen: new Set() }),
   <In, Out>(job: JobContract<In, In, Out>, input: In): Promise<JobHandle<Out>> => hf.enqueue(job, input),
   <In, Job extends JobContract<In>>(job: Job, input: In) => hf.enqueue(job, input),
