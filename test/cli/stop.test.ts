@@ -284,7 +284,8 @@ it('a job that crashes the whole process is dead-lettered after three crashes, a
       if (code !== 0) deaths += 1
     }
   })()
-  await eventually(async (see) => see((await hf.get(poison.id))?.state) === 'dlq', 'the poison is dead')
+  const isDead = async () => (await hf.get(poison.id))?.state === 'dlq'
+  await eventually(isDead, 'the poison is dead', { progress: () => deaths })
   // Jobs that run next to the poison job also lose an attempt in a crash. Their history shows it, but they are not
   // dead-lettered.
   await eventually(async (see) => see((await hf.stats()).counts.completed) === 20, 'the others are done')

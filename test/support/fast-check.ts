@@ -15,4 +15,4 @@ function assert<T>(property: IRawProperty<T>, parameters: Parameters<T> = {}): P
   return fastCheck.assert(property, { ...parameters, numRuns: examples.length + sampleSize(numRuns - examples.length) })
 }
 
-export const fc = { ...fastCheck, assert }
+export const fc: typeof fastCheck = { ...fastCheck, assert }

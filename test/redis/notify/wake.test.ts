@@ -178,6 +178,8 @@ test.each([
   const group = { name: 'work', size: () => size, canStandIn: () => true, othersIn: () => others }
   worker(own, ['a'], false).subscription.joinGroup?.(group)
   own.wake.workRemains('a', true)
-  const pushes = own.servers.sent.filter(({ name, keys }) => name === 'wake_push' && keys[0] === wakeSignalKey('ns', 'work'))
+  const pushes = own.servers.sent.filter(
+    ({ name, keys }) => name === 'wake_push' && keys[0] === wakeSignalKey('ns', 'work'),
+  )
   expect([own.tokens(), pushes.length]).toEqual([['a'], groupTokens])
 })
