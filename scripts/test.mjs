@@ -23,8 +23,8 @@ const BIOME = join(root, 'node_modules/@biomejs/biome/bin/biome')
 const TSC = join(root, 'node_modules/typescript/bin/tsc')
 const IS_LINUX = process.platform === 'linux'
 const CORES = availableParallelism()
-/** How many files of a set run at once. Files that wait for timers and servers leave CPU time for one more. */
-const FILES_AT_ONCE = { core: CORES + 1, stores: CORES + 1, processes: CORES, release: CORES }
+/** How many files of a set run at once. The core tests run alone, and their timers leave room for one more. */
+const FILES_AT_ONCE = { core: CORES + 1, stores: CORES, processes: CORES, release: CORES }
 /** The stages run in order, and the sets of one stage run at the same time. */
 const MODES = {
   '--core': { stages: [['core']], seedPercent: 10, hasChecks: true },

@@ -23,30 +23,35 @@ interface Entry {
 
 const FEATURE = /^test\/conformance\/[^/]+\//
 
-/** Large fleets, and releases before the previous one. */
-const RELEASE = [/^test\/fleet\/growth\./, /^test\/released\/(older-stores\.|rolling-deploy\.|skipped-)/]
+/** Large fleets, the exhaustive search of the lease protocol, and releases before the previous one. */
+const RELEASE = [
+  /^test\/(fleet\/growth|model\/explore)\./,
+  /^test\/released\/(older-stores\.|rolling-deploy\.|skipped-)/,
+]
 
-/** These files spend most of their time in child processes, or in a browser. */
+/** These files spend most of their time in child processes, in several servers or in a browser. */
 const PROCESSES = [
-  /^test\/(bundle|chaos|compatibility|importer|media|operations|package|pool|producers)\//,
+  /^test\/(bundle|chaos|compatibility|importer|media|move|operations|package|pool|producers|s3|servers)\//,
   /^test\/(bench|conformance\/coverage|support\/test-command|types\/projects|xstate\/versions)\./,
   /^test\/adapters\/(examples|request-bodies)\./,
   /^test\/cli\/(ai-pipeline|demo|demo-kill|demo-redis|examples|order-machine|stop|work|work-resources)\./,
   /^test\/dashboard\/(.*page|command|entities|keys|machines|operation|server)\./,
   /^test\/docs\/(example|recipes|tutorial)\./,
-  /^test\/(blobs\/cli|cli\/entities|move\/kill|released\/previous-release|xstate\/values)\./,
+  /^test\/(blobs\/cli|cli\/entities|released\/(moved-stores|previous-release)|transactional\/outbox|xstate\/values)\./,
+  /^test\/(postgres|redis|sqlite)\/(cases|eval|faults|full-pool|large-parents|lease-keeper|power|presence|process)\./,
+  /^test\/redis\/(cluster|faults)\//,
   /^test\/runtime\/(entities\/handlers|process-exit|progress-timeout|retained-heap)\./,
 ]
 
-/** These files run in-process, but need a large volume of work to measure growth or to search every state. */
+/** These files run in-process, but need a large volume of work to measure growth. */
 const LARGE = [
   /^test\/ai\/(chat-guide|long-conversation|provider-errors)\./,
-  /^test\/(model\/explore|runtime\/(blob-limits|heap|peers))\./,
+  /^test\/runtime\/(blob-limits|heap|peers)\./,
 ]
 
 /** These files test one store, or need a database server. */
 const SERVERS = [
-  /^test\/(fleet|lua|move|postgres|redis|released|s3|servers|sqlite|support\/\w+|transactional)\//,
+  /^test\/(fleet|lua|postgres|redis|released|sqlite|support\/\w+|transactional)\//,
   /^test\/(applications\/applications|cli\/(doctor|migrate)|dashboard\/stores|encryption\/dump|sql\/key-flow)\./,
 ]
 
