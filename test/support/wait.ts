@@ -122,7 +122,7 @@ export function waitsOn(clock: WaitClock) {
      * pause is a tenth of the elapsed time, so polling adds little latency.
      */
     eventually: <T>(check: Check<T>, what: string, options: WaitOptions = {}): Promise<Found<T>> =>
-      poll(check, what, options, (passedMs) => (passedMs < 5 ? 0 : Math.min(10, passedMs / 10))),
+      poll(check, what, options, (passedMs) => (passedMs < 5 ? 0 : Math.min(50, passedMs / 10))),
 
     /**
      * Like `eventually`, for a server or a process that may be unavailable. An error of `check` is only observed. The
