@@ -23,31 +23,33 @@ interface Entry {
 
 const FEATURE = /^test\/conformance\/[^/]+\//
 
-/** Large fleets, the exhaustive search of the lease protocol, and releases before the previous one. */
 const RELEASE = [
-  /^test\/(fleet\/growth|model\/explore)\./,
+  // Large fleets, and releases before the previous one.
+  /^test\/fleet\/growth\./,
   /^test\/released\/(older-stores\.|rolling-deploy\.|skipped-)/,
+  // Exhaustive searches, and long runs that measure growth.
+  /^test\/(lua\/(damage|refusal)|model\/explore|released\/moved-stores)\./,
+  /^test\/(ai\/long-conversation|chaos\/soak|runtime\/(heap|peers))\./,
+  // Tests beside other products: BullMQ, ffmpeg, S3, and the backup tools of each store.
+  /^test\/(importer|media|operations|s3)\//,
 ]
 
 /** These files spend most of their time in child processes, in several servers or in a browser. */
 const PROCESSES = [
-  /^test\/(bundle|chaos|compatibility|importer|media|move|operations|package|pool|producers|s3|servers)\//,
+  /^test\/(bundle|chaos|compatibility|move|package|pool|producers|servers)\//,
   /^test\/(bench|conformance\/coverage|support\/test-command|types\/projects|xstate\/versions)\./,
   /^test\/adapters\/(examples|request-bodies)\./,
   /^test\/cli\/(ai-pipeline|demo|demo-kill|demo-redis|examples|order-machine|stop|work|work-resources)\./,
   /^test\/dashboard\/(.*page|command|entities|keys|machines|operation|server)\./,
   /^test\/docs\/(example|recipes|tutorial)\./,
-  /^test\/(blobs\/cli|cli\/entities|released\/(moved-stores|previous-release)|transactional\/outbox|xstate\/values)\./,
+  /^test\/(blobs\/cli|cli\/entities|released\/previous-release|transactional\/outbox|xstate\/values)\./,
   /^test\/(postgres|redis|sqlite)\/(cases|eval|faults|full-pool|large-parents|lease-keeper|power|presence|process)\./,
   /^test\/redis\/(cluster|faults)\//,
   /^test\/runtime\/(entities\/handlers|process-exit|progress-timeout|retained-heap)\./,
 ]
 
-/** These files run in-process, but need a large volume of work to measure growth. */
-const LARGE = [
-  /^test\/ai\/(chat-guide|long-conversation|provider-errors)\./,
-  /^test\/runtime\/(blob-limits|heap|peers)\./,
-]
+/** These files run in-process, but store many megabytes. */
+const LARGE = [/^test\/(ai\/(chat-guide|provider-errors)|runtime\/blob-limits)\./]
 
 /** These files test one store, or need a database server. */
 const SERVERS = [

@@ -45,7 +45,7 @@ jobs:
         if: matrix.part == 'stores'
         run: sudo apt-get install -y -q --no-install-recommends ffmpeg
       - uses: mamba-org/setup-micromamba@v2
-        if: matrix.part == 'stores' || matrix.part == 'servers'
+        if: matrix.part == 'servers'
         with:
           init-shell: none
       - run: bash .ci/run ${{ matrix.part }}
