@@ -2,8 +2,7 @@
 import type { Part, UiMessage } from '../sdk.ts'
 import { hasContent, stepsOf } from './close-answer.ts'
 import { closeAll, endTurn } from './history.ts'
-import { hasResult } from './page-tools.ts'
-import { type CallAddress, isAwaited } from './protocol.ts'
+import { type CallAddress, hasResult, isAwaited } from './protocol.ts'
 import type { ChatState } from './state.ts'
 
 export interface CallPrompt {

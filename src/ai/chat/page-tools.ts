@@ -3,7 +3,7 @@
  * after its answer is stored, in the one page that has claimed it. This file runs in the browser.
  */
 import type { Part, UiMessage } from '../sdk.ts'
-import { type ClaimRequest, isAwaited, type Revision } from './protocol.ts'
+import { type ClaimRequest, hasResult, isAwaited, type Revision } from './protocol.ts'
 import { backOff, type RouteClient, randomId } from './route-client.ts'
 
 /** Other pages wait 400 to 800 ms, so that a tool runs in the tab where the user has asked. */
@@ -12,8 +12,6 @@ const WATCHER_BACKOFF = 3
 /** Some providers reuse the ids of tool calls. */
 export const keyOf = ({ id, parts }: UiMessage, part: Part): string =>
   `${id} ${part.toolCallId} ${parts.filter(({ toolCallId }) => toolCallId === part.toolCallId).indexOf(part)}`
-
-export const hasResult = ({ state }: Part): boolean => String(state).startsWith('output-')
 
 const toToolCall = ({ type, toolCallId, toolName = type.slice('tool-'.length), input }: Part): object => ({
   toolCallId,

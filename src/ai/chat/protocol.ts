@@ -76,3 +76,5 @@ export type HistoryEvent = Revision & {
   /** Set if the last answer has failed. */
   readonly errorText?: string | undefined
 }
+
+export const hasResult = ({ state }: Part): boolean => String(state).startsWith('output-')

@@ -3,8 +3,8 @@
  * reconnection replaces. This file runs in the browser.
  */
 import type { Part, UiMessage } from '../sdk.ts'
-import { hasResult, keyOf } from './page-tools.ts'
-import { isAwaited, type PageResult, type Revision } from './protocol.ts'
+import { keyOf } from './page-tools.ts'
+import { hasResult, isAwaited, type PageResult, type Revision } from './protocol.ts'
 
 /** The SDK's `addToolOutput` or `addToolApprovalResponse`. */
 type Respond = (response: { readonly id?: string; readonly toolCallId?: string }) => unknown
