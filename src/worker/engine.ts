@@ -51,6 +51,7 @@ export interface WorkerSettings {
   readonly pollMs: number
   readonly reapMs: number
   readonly killGraceMs: number
+  readonly lendsSlots: boolean
   readonly handlers: HandlerTable
   /** Runs after the client's middleware. */
   readonly middleware: readonly Middleware[]

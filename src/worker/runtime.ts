@@ -194,6 +194,7 @@ export class Runtime {
     const waits = resultWaits(shared.timers)
     this.dispatcher = new Dispatcher({
       ...{ backend, env, keeper, waits, wakeUps: notifier, queues, leaseMs, size: this.size, prefetch, pollMs },
+      lendsSlots: settings.lendsSlots,
       prefetchMode: (settings.prefetch ?? 0) > 0 ? 'lastAttempts' : 'safe',
       namespace: this.engine.namespace,
       namesAllQueues: settings.isOneShot,

@@ -3,7 +3,7 @@
 import { hostname } from 'node:os'
 import { HoldfastError, invalidArgument } from '../core/errors.ts'
 import { withCurrentNames } from '../core/lane-aliases.ts'
-import { DEFAULTS, LIMITS, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
+import { DEFAULTS, LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../core/options/config.ts'
 import type { Unset } from '../core/options/unset.ts'
 import { nonce, type Random } from '../core/random.ts'
 import { LOG_LEVELS, type LogLevel } from '../core/telemetry.ts'
@@ -112,6 +112,11 @@ export interface WorkerOptions<Context = AppContext> {
   readonly middleware?: readonly Middleware[] | Unset
   /** Grace period between aborting a handler's signal and abandoning or terminating the handler. Default 2 s. */
   readonly killGrace?: Duration | Unset
+  /**
+   * Lets other jobs use a handler's slot while its `ctx.enqueue`, `ctx.invoke` or `ctx.publish` cannot upload to the blob
+   * store. Code that runs beside such a call does not count towards `concurrency`. Default false.
+   */
+  readonly lendSlots?: boolean | Unset
 }
 
 /** Requires the worker option `context` if the handlers declare a context type. */
@@ -148,6 +153,7 @@ const OPTIONS = new Set([
   'keepLogs',
   'transaction',
   'middleware',
+  'lendSlots',
 ])
 
 const STOP_OPTIONS = new Set(['deadline'])
@@ -216,6 +222,7 @@ export function toSettings(
         : Math.max(LIMITS.pauseMs, parseDuration(options.reap, 'reap')),
     prefetch: prefetch === undefined ? null : parseInteger(prefetch, 'prefetch', 0, LIMITS.prefetch),
     killGraceMs: parseDuration(killGrace, 'killGrace'),
+    lendsSlots: parseFlag(options.lendSlots, 'lendSlots'),
     handlers,
     middleware: parseMiddleware(options.middleware),
     context: options.context,

@@ -58,31 +58,111 @@ test.each<[string, (ctx: JobContext) => unknown]>([
   await eventually(async () => (await summary())?.includes('connection refused'), 'the explanation')
 })
 
+/** Resolves once uploads have failed for much longer than the call deadline. */
+const afterDeadline = (folder: BlobFolder, jobs: number) =>
+  eventually((see) => see(folder.calls.put) >= 5 + jobs, 'the retries')
+
 test.each<[string, (ctx: JobContext, value: string) => Promise<unknown>]>([
   ['enqueue', (ctx, value) => ctx.enqueue(echo, value)],
   ['invoke', (ctx, value) => ctx.invoke('call', echo, value)],
-  ['publish', (ctx, value) => ctx.publish('log', 'line', value)],
-])('W1 keeps the slot of a handler that works while ctx.%s cannot upload', async (_, send) => {
+  ['publish', (ctx, value) => ctx.publish('log', 'line', value, { key: 'same' })],
+])('runs other jobs while ctx.%s cannot upload, and repeats no work', async (_, send) => {
+  const { folder, harness, hf, jobs, small } = await open(2)
+  let runs = 0
+  const handler = handle(task, async (_input, ctx) => {
+    runs += 1
+    await send(ctx, large('value'))
+  })
+  await harness.worker(hf, { lendSlots: true, concurrency: 1, handlers: [handler, echoing] })
+  await small.result()
+  await hf.stream('log').publish('line', 'not held up', { key: 'same' })
+  await afterDeadline(folder, 2)
+  expect([runs, (await hf.stats()).counts.running]).toEqual([2, 2])
+  folder.fail(null)
+  await Promise.all(jobs.map((job) => job.result()))
+  await eventually(async () => {
+    const { counts, total } = await hf.stats()
+    return counts.completed === total
+  }, 'the enqueued jobs')
+  expect(await hf.health()).toMatchObject({ ok: true, claiming: { each: [{ running: 0 }] } })
+})
+
+test('lends the slot of a batch whose ctx.enqueue cannot upload', async () => {
+  const { folder, harness, hf, jobs, small } = await open(2)
+  let runs = 0
+  const handler = handleBatch(task, async (_jobs, ctx) => void (await ctx.enqueue(echo, large(String(++runs)))), {
+    size: 2,
+  })
+  await harness.worker(hf, { lendSlots: true, concurrency: 1, handlers: [handler, echoing] })
+  await small.result()
+  folder.fail(null)
+  await Promise.all(jobs.map((job) => job.result()))
+  expect(runs).toBe(1)
+})
+
+test.each([
+  ['waits for a slot', '1h', ['other', 'sender']],
+  ['continues if no slot becomes free', 200, ['sender', 'other']],
+])('after its upload, a handler %s', async (_, callDeadline, expected) => {
+  const folder = new BlobFolder()
+  folder.fail('put')
+  const harness = await memoryHarness()
+  const hf = await harness.connect({ blobs: folder.blobs, callDeadline })
+  const [started, mayFinish, finished] = [gate(), gate(), [] as string[]]
+  const handler = handle(task, async (name, ctx) => {
+    if (name === 'sender') await ctx.enqueue(echo, large('input'), { queue: 'idle' })
+    else {
+      started.open()
+      await mayFinish.passed
+    }
+    finished.push(String(name))
+  })
+  const [sender, other] = [await hf.enqueue(task, 'sender'), await hf.enqueue(task, 'other')]
+  await harness.worker(hf, { lendSlots: true, concurrency: 1, handlers: [handler] })
+  await started.passed
+  folder.fail(null)
+  await eventually(async () => (await hf.stats('idle')).total === 1, 'the enqueue')
+  if (expected[0] === 'sender') await sender.result()
+  mayFinish.open()
+  await Promise.all([sender.result(), other.result()])
+  expect(finished).toEqual(expected)
+})
+
+test('postpones a job instead of letting its step time out, or of holding its needs', async () => {
+  const { harness, hf } = await open(1)
+  const input = large('input')
+  const handlers = [
+    handle(task, (_, ctx) => ctx.step('send', () => ctx.enqueue(echo, input), { timeout: '1h' })),
+    handle(echo, (_, ctx) => ctx.enqueue(echo, input), { needs: { gpu: 1 } }),
+  ]
+  await harness.worker(hf, { lendSlots: true, resources: { gpu: 1 }, handlers })
+  await eventually(async (see) => see((await hf.stats()).counts.scheduled) === 2, 'the releases')
+})
+
+test('cancels a job whose ctx.enqueue cannot upload, and releases another at shutdown', async () => {
+  const { harness, hf, jobs, small } = await open(2)
+  const handlers = [handle(task, (_, ctx) => ctx.enqueue(echo, large('input'))), echoing]
+  const worker = await harness.worker(hf, { lendSlots: true, concurrency: 1, killGrace: 50, handlers })
+  await small.result()
+  await hf.cancel(jobs[0]?.id ?? '')
+  await eventually(async () => (await hf.stats()).counts.cancelled === 1, 'the cancellation')
+  await worker.stop({ deadline: 0 })
+  expect((await hf.stats()).counts).toMatchObject({ dlq: 0, running: 0 })
+})
+
+test('keeps the slot without lendSlots, because the handler may work beside its call', async () => {
   const folder = new BlobFolder()
   folder.fail('put')
   const harness = await memoryHarness()
   const hf = await harness.connect({ blobs: folder.blobs, callDeadline: '1h' })
-  const [work, events] = [gate(), [] as string[]]
-  const doOtherWork = async (): Promise<void> => {
-    await work.passed
-    events.push('worked')
-  }
-  const handlers = [
-    handle(task, (_input, ctx) => Promise.all([send(ctx, large('value')), doOtherWork()]).then(() => null)),
-    handle(echo, () => void events.push('next job')),
-  ]
-  const jobs = [await hf.enqueue(task, null), await hf.enqueue(echo, 'small')]
+  await hf.enqueue(task, null)
+  const other = await hf.enqueue(echo, 'small')
+  const handlers = [handle(task, (_, ctx) => ctx.enqueue(echo, large('input'))), echoing]
   await harness.worker(hf, { concurrency: 1, handlers })
-  await eventually((see) => see(folder.calls.put) >= 6, 'the retries')
-  work.open()
+  await afterDeadline(folder, 1)
+  expect(await hf.get(other.id)).toMatchObject({ state: 'queued' })
   folder.fail(null)
-  await Promise.all(jobs.map((job) => job.result()))
-  expect(events.slice(0, 2)).toEqual(['worked', 'next job'])
+  expect(await other.result()).toBe('small')
 })
 
 test('cancels a job whose live output cannot be uploaded, and releases another at shutdown', async () => {

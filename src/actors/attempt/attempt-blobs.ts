@@ -9,6 +9,17 @@ import { type AttemptOwner, postponeIfUnreadable } from './attempt-owner.ts'
 /** The aborts after which the worker must not hold the job for a whole outage. */
 const FINAL_ABORTS: readonly string[] = ['SHUTTING_DOWN', 'JOB_CANCELLED', 'LEASE_LOST']
 
+/** Lets other jobs use the slot of a running handler. `LentSlots` implements it. */
+export interface SlotLender {
+  /** True while the slot of the attempt is lent. */
+  has(attempt: AttemptOwner): boolean
+  lend(attempt: AttemptOwner): void
+  /** Resolves when an attempt whose slot is lent has one again. */
+  waitForSlot(attempt: AttemptOwner): Promise<void>
+  /** Counts the attempt as running again, even if no slot is free. Does nothing unless its slot is lent. */
+  takeBack(attempt: AttemptOwner): void
+}
+
 export class AttemptBlobs {
   /** Runs while the attempt waits for a call and the client transfers a blob. */
   readonly waits: Stopwatch
@@ -21,6 +32,7 @@ export class AttemptBlobs {
     private readonly blobs: Blobs,
     private readonly owner: AttemptOwner,
     private readonly leaveSlot: () => void,
+    private readonly slots: SlotLender | undefined,
   ) {
     this.waits = new Stopwatch(blobs.busyTime)
   }
@@ -33,6 +45,7 @@ export class AttemptBlobs {
   }
 
   onAbort({ code }: HoldfastError): void {
+    this.takeSlotBack()
     if (this.#isAborted || !FINAL_ABORTS.includes(code)) return
     this.#isAborted = true
     this.#startGrace?.()
@@ -54,6 +67,49 @@ export class AttemptBlobs {
       if (updates.blocksHandler) postponeIfUnreadable(owner, failure.error)
       else updates.stopWaitingForProgress()
     }
+  }
+
+  /** Runs a `ctx` call that may upload values. */
+  send<T>(call: () => Promise<T>, isUrgent: boolean): Promise<T> {
+    return this.slots === undefined ? call() : this.#sendOrLend(this.slots, call, isUrgent)
+  }
+
+  /**
+   * While the upload fails, other jobs use the slot, and the call outlasts the outage so that no work is repeated.
+   * With `isUrgent`, it fails after the call deadline, and the job is postponed.
+   */
+  async #sendOrLend<T>(slots: SlotLender, call: () => Promise<T>, isUrgent: boolean): Promise<T> {
+    const { owner, blobs } = this
+    const { env, job } = owner
+    const handler = env.handlers.get(job)
+    // A running handler cannot give up its thread or its `needs`, and other job types may be waiting for them.
+    const mayOutlast = !isUrgent && handler?.kind === 'inline' && handler.needs === undefined
+    let [isPending, hasFailed] = [true, false]
+    const onFailure = (failure: UploadFailure): boolean => {
+      if (!isPending || owner.isOver || owner.abortedBy !== null) return false
+      hasFailed = true
+      env.failedUploads.report(owner, failure)
+      if (!slots.has(owner) && env.failedUploads.tryReserve(owner, failure.bytes)) slots.lend(owner)
+      return mayOutlast && slots.has(owner)
+    }
+    try {
+      const result = await blobs.sendFor({ id: job.token + job.id, onFailure }, call)
+      if (hasFailed && slots.has(owner)) await blobs.busyTime.runDuring(slots.waitForSlot(owner))
+      return result
+    } finally {
+      isPending = false
+      if (hasFailed && !owner.isOver) {
+        slots.takeBack(owner)
+        env.failedUploads.remove(owner)
+      }
+    }
+  }
+
+  /** Called when the attempt is aborted or over, because the handler no longer waits for its upload. */
+  takeSlotBack(): void {
+    if (this.slots?.has(this.owner) !== true) return
+    this.slots.takeBack(this.owner)
+    this.owner.env.failedUploads.remove(this.owner)
   }
 
   onUpdateUploading(): void {

@@ -16,7 +16,11 @@ import type { Activity } from './progress-watch.ts'
 
 export interface AttemptOwner {
   /** Absent unless the client has a blob store. */
-  readonly blobs?: { readonly waits: Stopwatch }
+  readonly blobs?: {
+    readonly waits: Stopwatch
+    /** See `AttemptBlobs.send`. */
+    send<T>(call: () => Promise<T>, isUrgent: boolean): Promise<T>
+  }
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   readonly isOver: boolean

@@ -57,6 +57,8 @@ export interface RunningSteps {
   enqueueOnce(step: string, key: EnqueueKey, enqueue: () => Promise<Enqueued>): Promise<Enqueued>
   /** True if the running step with this name is a transaction. */
   isTransaction(step: string): boolean
+  /** True if the running step with this name is a transaction, which holds locks, or has a `timeout`. */
+  isUrgent(step: string): boolean
   /** Resolves when the running steps have finished or their grace period is over. Returns null if none is running. */
   drainSteps(failure: Failure): Promise<unknown> | null
   /**

@@ -1,5 +1,5 @@
 /**
- * Tracks the attempts of one worker whose uploads are failing. A finished attempt may wait outside of its slot, so that
+ * Tracks the attempts of one worker whose uploads are failing. An attempt may wait outside of its slot, so that
  * other jobs can run. Its values stay in memory, so a budget of bytes limits these attempts.
  */
 import type { BlobError, ClaimedJob } from '../../backends/protocol/index.ts'

@@ -104,7 +104,7 @@ export class InlineTransport implements ContextTransport {
   }
 
   async enqueueRequest(request: StepEnqueue): Promise<Enqueued> {
-    const { id, deduplicated } = await this.waitForStore(enqueueFrom(this.#requireLease(), request))
+    const { id, deduplicated } = await this.waitForStore(this.send(() => enqueueFrom(this.#requireLease(), request)))
     if (deduplicated && this.isRunning(id)) warnOfOwnDuplicate(this.#owner, id)
     // Plain data instead of the job handle, so that it can be sent to a thread or returned as the job's output.
     return { id, deduplicated }
@@ -118,7 +118,15 @@ export class InlineTransport implements ContextTransport {
   publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): ReturnType<JobContext['publish']> {
     const owner = this.#requireLease()
     warnIfInTransaction(owner, 'publish')
-    return this.waitForStore(owner.env.publish(stream, { type, value }, options))
+    return this.waitForStore(this.send(() => owner.env.publish(stream, { type, value }, options)))
+  }
+
+  /** Runs a call whose values may need an upload. */
+  protected send<T>(call: () => Promise<T>): Promise<T> {
+    const { blobs } = this.#owner
+    if (blobs === undefined) return call()
+    const step = currentScope(this.#owner)?.name
+    return blobs.send(call, step !== undefined && this.#owner.updates.steps?.isUrgent(step) === true)
   }
 
   parents(): ReturnType<JobContext['parents']> {

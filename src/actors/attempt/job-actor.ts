@@ -37,7 +37,7 @@ import {
   type Suspension,
   withUpdate,
 } from './attempt.ts'
-import { AttemptBlobs } from './attempt-blobs.ts'
+import { AttemptBlobs, type SlotLender } from './attempt-blobs.ts'
 import { isSubJob, warnIfHookMayOverlap } from './attempt-owner.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
 import { warnIfKeyMissing, withDefaults } from './definition-defaults.ts'
@@ -67,6 +67,7 @@ export interface JobHooks {
   readonly onOver: OverListener
   /** Frees the slot and the resources of a finished attempt whose upload fails. `onOver` follows later. */
   readonly leaveSlot?: (actor: JobActor) => void
+  readonly slots?: SlotLender | undefined
   /** Called if the job is aborted before it has started. */
   readonly onAbortedEarly?: (actor: JobActor) => void
   /**
@@ -133,7 +134,8 @@ export class JobActor implements CallOwner, Member {
     this.recordRead = handler?.entity === undefined ? null : env.entities.read(job)
     this.env = env
     this.hooks = hooks
-    if (env.backend.blobs) this.blobs = new AttemptBlobs(env.backend.blobs, this, () => hooks.leaveSlot?.(this))
+    if (env.backend.blobs)
+      this.blobs = new AttemptBlobs(env.backend.blobs, this, () => hooks.leaveSlot?.(this), hooks.slots)
     this.startedAt = hooks.claimedAt
     this.leaseConfirmedAt = hooks.claimedAt
     this.lifecycle = createLifecycle(job.id, 'queued', env.inspect)
@@ -535,6 +537,7 @@ export class JobActor implements CallOwner, Member {
 
   private close(durationMs: number): void {
     this.isOver = true
+    this.blobs?.takeSlotBack()
     this.finalDurationMs = durationMs
     this.env.timers.clear(this.timer)
     this.activity?.stop()

@@ -51,6 +51,15 @@ export class BatchTransport extends InlineTransport {
     return this.#takes.take(requests, null)
   }
 
+  /** One job lends the slot of the whole batch. The wait extends the timeout of every job. */
+  protected override send<T>(call: () => Promise<T>): Promise<T> {
+    const blobs = this.members[0]?.owner.blobs
+    if (blobs === undefined) return call()
+    const sent = blobs.send(call, false)
+    for (const { owner } of this.members) void owner.blobs?.waits.runDuring(sent)
+    return sent
+  }
+
   protected override isRunning(id: JobId): boolean {
     return this.members.some(({ owner }) => owner.job.id === id)
   }

@@ -18,6 +18,7 @@ import { Admission } from './admission/admission.ts'
 import { Capacity } from './admission/capacity.ts'
 import type { DispatcherMessage, DispatcherOptions, DispatcherSize } from './dispatcher-options.ts'
 import { appliesTo, EventSlot } from './event-slot/event-slot.ts'
+import { LentSlots } from './lent-slots.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { Quarantine, type QuarantineHost } from './quarantine.ts'
 import type { RecallReason } from './recall.ts'
@@ -39,8 +40,9 @@ export class ClaimedJobs {
   readonly quarantine: Quarantine
   readonly batcher: Batcher | null
   readonly eventSlot: EventSlot | null
-  /** Finished attempts that have left their slots, and still wait for the blob store. */
+  /** Attempts that have left their slots, and still wait for the blob store. */
   readonly uploading = new Set<JobActor>()
+  private readonly lentSlots: LentSlots | undefined
   /** True if the last attempt finished without waiting for a timer or I/O. */
   wasSynchronous = false
   isDraining = false
@@ -63,6 +65,7 @@ export class ClaimedJobs {
       readyBatches: () => this.batcher?.readyCount ?? 0,
     })
     this.capacity = capacity
+    this.lentSlots = options.lendsSlots ? new LentSlots(capacity, this.uploading, wake) : undefined
     this.admission = new Admission({
       ...{ env, queues, capacity, wake },
       readyBatches: () => this.batcher?.readyJobs ?? [],
@@ -149,7 +152,8 @@ export class ClaimedJobs {
     const startDelay: JobHooks['startDelay'] = (job) =>
       replacementDelay(backend, job)?.then((delayMs) => delayMs || (replayDelay(backend, env, job) ?? 0)) ??
       replayDelay(backend, env, job)
-    const hooks = { claimedAt, onOver, keeper, startDelay, ackInterruption, leaveSlot: this.leaveSlot }
+    const { leaveSlot, lentSlots: slots } = this
+    const hooks = { claimedAt, onOver, keeper, startDelay, ackInterruption, leaveSlot, slots }
     const now = env.clock.monotonic()
     const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks
     // The jobs behind a refused job are released too, because they would otherwise overtake it.
@@ -215,6 +219,7 @@ export class ClaimedJobs {
    * call is in flight.
    */
   fillSlots(): void {
+    this.lentSlots?.serve()
     this.admission.serveWaiting()
     while (this.capacity.running < this.capacity.slots && (this.quarantine.hasWaiting || this.prefetch.size > 0)) {
       const now = this.options.env.clock.monotonic()

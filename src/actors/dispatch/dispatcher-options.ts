@@ -34,6 +34,8 @@ export interface DispatcherOptions {
   readonly prefetch: number
   /** Selects the jobs that may be prefetched. */
   readonly prefetchMode: PrefetchMode
+  /** See `lent-slots.ts`. */
+  readonly lendsSlots?: boolean
   readonly pollMs?: number
   /** Returns true while this worker polls on behalf of its peers (see `claim-timer.ts`). */
   readonly isPoller: () => boolean

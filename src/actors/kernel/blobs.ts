@@ -36,6 +36,17 @@ export interface UploadOwner {
   onFailure(failure: UploadFailure): void
 }
 
+/** A `ctx` call of a running handler, such as `ctx.enqueue`, whose values may need an upload. */
+export interface UploadCaller {
+  /** Identifies the attempt. Its calls stay in order, however long their uploads fail. */
+  readonly id: string
+  /**
+   * Called while the upload keeps failing, as often as `UploadOwner.onFailure`. Returns true to retry it beyond the call
+   * deadline.
+   */
+  onFailure(failure: UploadFailure): boolean
+}
+
 /** Also true for a blob that was modified. */
 export const isMissingBlob = ({ code, details }: HoldfastError): boolean =>
   code === 'VALUE_UNREADABLE' && details.key !== undefined
@@ -62,6 +73,8 @@ export interface Blobs {
     request: Request<T>,
     send: (request: Request<T>) => Promise<Reply<T>>,
   ): Promise<Reply<T>>
+  /** Calls `call`, and reports the failing uploads of the requests that it sends to `caller`. */
+  sendFor<T>(caller: UploadCaller, call: () => T): T
   /** Deletes unused blobs, unless a process has done so recently. Never rejects. */
   sweep(): Promise<void>
   close(): void

@@ -134,6 +134,11 @@ export class StepRun implements RunningSteps {
     return this.#running.get(step) instanceof StepTransaction
   }
 
+  isUrgent(step: string): boolean {
+    const call = this.#running.get(step)
+    return call instanceof StepCall ? call.hasTimeout : call !== undefined
+  }
+
   enqueueOnce(step: string, key: EnqueueKey, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
     return this.#receipts.enqueueOnce(step, key, enqueue)
   }

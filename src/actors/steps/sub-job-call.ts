@@ -203,7 +203,8 @@ export class SubJobCall {
     const { env, job } = checkpoints.owner
     const { group } = call
     const requireWanted = (): void => (group.isDetached ? undefined : checkpoints.requireActive())
-    const send = () => prepared.enqueue(call, earlier !== null, requireWanted)
+    const enqueue = () => prepared.enqueue(call, earlier !== null, requireWanted)
+    const send = () => checkpoints.owner.blobs?.send(enqueue, false) ?? enqueue()
     let isMarked = false
     try {
       const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())

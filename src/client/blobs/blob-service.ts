@@ -1,6 +1,7 @@
 /** Applies the `blobs` option. Only a client with that option loads this folder. */
+import { AsyncLocalStorage } from 'node:async_hooks'
 import { orderKeys } from '../../actors/kernel/backend-actor.ts'
-import { type Blobs, isMissingBlob, type UploadOwner } from '../../actors/kernel/blobs.ts'
+import { type Blobs, isMissingBlob, type UploadCaller, type UploadOwner } from '../../actors/kernel/blobs.ts'
 import { sizeOf } from '../../backends/codec.ts'
 import type { Ack, JobUpdate, MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import { blobRefOf } from '../../backends/value/blob-ref.ts'
@@ -43,6 +44,11 @@ const valuesOnly = (transform: Transform): Transform =>
 
 /** A client that has stopped trying does not learn that a problem is over. Postponed jobs return within this time. */
 const REPORT_MS = 360_000
+
+/** A shorter failure is not worth a handler's slot, because the handler would have to wait for a slot again. */
+const BRIEF_FAILURE_MS = 500
+
+const callers = new AsyncLocalStorage<UploadCaller | undefined>()
 
 type Client = Omit<BlobContext, 'calls' | 'uploads' | 'downloads' | 'backoff' | 'folders' | 'graceMs'>
 
@@ -98,9 +104,9 @@ class BlobService implements Blobs {
     )
   }
 
-  upload<T>(mapValues: MapValues<T>): Promise<T> | null {
+  upload<T>(mapValues: MapValues<T>, onFailure?: UploadCaller['onFailure']): Promise<T> | null {
     const values = this.#largeValues(mapValues)
-    return values.length === 0 ? null : this.#uploadForProducer(values, mapValues)
+    return values.length === 0 ? null : this.#uploadForProducer(values, mapValues, onFailure)
   }
 
   uploadAck(ack: Ack, owner: UploadOwner): Promise<Ack> | null {
@@ -123,14 +129,31 @@ class BlobService implements Blobs {
     const keys = ORDER_KEYS[type]?.(request)
     if (keys === undefined) return send(request)
     const values: MessageValues<T> = MESSAGE_VALUES[type]
-    const uploading = this.upload((transform) => values.request?.(request, transform) ?? request)
+    const caller = callers.getStore()
+    const onFailure: UploadCaller['onFailure'] = (failure) => {
+      // The callback may start other jobs, which must not inherit this caller.
+      const isRetried = caller !== undefined && callers.run(undefined, () => caller.onFailure(failure))
+      // The calls of other senders must not wait for a whole outage.
+      if (isRetried && failure.isLasting) shared.release()
+      return isRetried
+    }
+    const uploading = this.upload((transform) => values.request?.(request, transform) ?? request, onFailure)
     if (uploading === null && (keys.length === 0 || this.#order.isEmpty)) return send(request)
-    const { earlier, release } = this.#order.reserve(keys.map((sequence) => ({ queue: type, sequence })))
-    const sendNow = ([uploaded]: [unknown, unknown]): Promise<Reply<T>> => {
+    const shared = this.#order.reserve(keys.map((sequence) => ({ queue: type, sequence })))
+    const own = this.#order.reserve(caller ? keys.map((sequence) => ({ queue: `${type} ${caller.id}`, sequence })) : [])
+    const release = (): void => {
+      shared.release()
+      own.release()
+    }
+    const sendNow = ([uploaded]: [unknown, unknown, unknown]): Promise<Reply<T>> => {
       release()
       return send((uploaded ?? request) as Request<T>)
     }
-    return Promise.all([uploading, earlier]).then(sendNow).finally(release)
+    return Promise.all([uploading, shared.earlier, own.earlier]).then(sendNow).finally(release)
+  }
+
+  sendFor<T>(caller: UploadCaller, call: () => T): T {
+    return callers.run(caller, call)
   }
 
   sweep(): Promise<void> {
@@ -169,21 +192,33 @@ class BlobService implements Blobs {
   #uploadForWorker<T>(mapValues: MapValues<T>, owner: UploadOwner): Promise<T> | null {
     const values = this.#largeValues(mapValues)
     if (values.length === 0) return null
-    const { clock, backend, uploads, backoff } = this.context
     const bytes = totalLength(values)
-    let failingSince = Number.POSITIVE_INFINITY
+    const measureFailure = this.#failureTimer()
     const mayRetry = (error: HoldfastError): boolean => {
-      const now = clock.monotonic()
-      failingSince = Math.min(failingSince, now)
-      // During a known outage, each further job would otherwise occupy a slot for the whole deadline.
-      const since = Math.min(failingSince, (backoff.isWaiting ? uploads.outage?.since : null) ?? now)
-      if (owner.isWanted()) owner.onFailure({ error, bytes, isLasting: now - since >= backend.deadlineMs })
+      const isLasting = measureFailure() >= this.context.backend.deadlineMs
+      if (owner.isWanted()) owner.onFailure({ error, bytes, isLasting })
       return owner.isWanted()
     }
     return this.busyTime.runDuring(this.#replace(values, mapValues, { mayRetry }))
   }
 
-  async #uploadForProducer<T>(values: readonly Payload[], mapValues: MapValues<T>): Promise<T> {
+  /** Returns a function to call after each failure of one upload. It returns for how long uploads have been failing. */
+  #failureTimer(): () => number {
+    const { clock, uploads, backoff } = this.context
+    let failingSince = Number.POSITIVE_INFINITY
+    return () => {
+      const now = clock.monotonic()
+      failingSince = Math.min(failingSince, now)
+      // During a known outage, each further job would otherwise occupy a slot for the whole deadline.
+      return now - Math.min(failingSince, (backoff.isWaiting ? uploads.outage?.since : null) ?? now)
+    }
+  }
+
+  async #uploadForProducer<T>(
+    values: readonly Payload[],
+    mapValues: MapValues<T>,
+    onFailure?: UploadCaller['onFailure'],
+  ): Promise<T> {
     const { clock, backend } = this.context
     const bytes = totalLength(values)
     if (this.#unsentBytes > 0 && this.#unsentBytes + bytes > UNSENT_BYTES_MAX)
@@ -194,12 +229,17 @@ class BlobService implements Blobs {
       )
     const calledAt = clock.monotonic()
     let startedAt: number | undefined
+    const measureFailure = this.#failureTimer()
     // Waiting behind other uploads does not use up the time for retries.
     const retries: UploadRetries = {
       onStart() {
         startedAt ??= clock.monotonic()
       },
-      mayRetry: () => clock.monotonic() < (startedAt ?? calledAt) + backend.deadlineMs,
+      mayRetry(error) {
+        const isLasting = clock.monotonic() >= (startedAt ?? calledAt) + backend.deadlineMs
+        if (measureFailure() < BRIEF_FAILURE_MS && !isLasting) return true
+        return onFailure?.({ error, bytes, isLasting }) === true || !isLasting
+      },
     }
     this.#unsentBytes += bytes
     try {
