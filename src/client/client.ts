@@ -435,10 +435,10 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
     ...{ dependencyResolver, schedulers, lateHooks, stateWatches, release, inspect, middleware },
     enqueue: (job, input, enqueueOptions, added) =>
       job === EVENT_TYPE && enqueueOptions?.queue === EVENTS_QUEUE
-        ? events.send({ job, input, options: enqueueOptions })
-        : jobs.enqueue(job, input, enqueueOptions, added),
+        ? events.send({ job, input, options: enqueueOptions }, 'reserve')
+        : jobs.enqueue(job, input, enqueueOptions, { middleware: added, whenFull: 'reserve' }),
     eventService,
-    publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions),
+    publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions, 'reserve'),
     prepareMessage: (message, middleware) => prepareMessage(message, { ...shared.definition, middleware }),
     eraseJobs: (attempt, key, entityHooks) => new Erasure(engine, attempt, key).run(entityHooks),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,

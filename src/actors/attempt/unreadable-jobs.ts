@@ -1,6 +1,6 @@
 /**
  * Postpones the jobs that need a value which this worker cannot decode. The job is not at fault, so it uses no attempt
- * and waits for a worker that has the codec or encryption key.
+ * and waits for a worker that has the codec or encryption key. Jobs that a full store refuses wait in the same way.
  */
 import type { BlobError, ClaimedJob, Heartbeat } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
@@ -25,6 +25,7 @@ export class UnreadableJobs {
   readonly #lastSeenByType = new Map<string, number>()
   readonly #blobErrorByType = new Map<string, { readonly message: string; readonly until: number }>()
   #lastDueAt = Number.NEGATIVE_INFINITY
+  #fullUntil = Number.NEGATIVE_INFINITY
 
   constructor(clock: Clock, warn: Warn, onNewType: () => void) {
     this.#clock = clock
@@ -43,10 +44,31 @@ export class UnreadableJobs {
       { code, err: message, job_id: id, type, queue },
       `postponed a job without using an attempt, because ${isOutage ? 'the blob store is unavailable' : 'this worker cannot decode its values'}`,
     )
-    this.#lastDueAt = Math.min(now + DELAY_MAX_MS, Math.max(now + DELAY_MIN_MS, this.#lastDueAt + SPACING_MS))
+    const delayMs = this.#nextDelayMs(now)
     if (isOutage || isMissingBlob(error))
       this.#blobErrorByType.set(type, { message, until: this.#lastDueAt + RETURN_MS })
     if (isNewType) this.#onNewType()
+    return delayMs
+  }
+
+  /** True until the jobs that a full store has refused have had time to come back. */
+  get wasStoreFull(): boolean {
+    return this.#clock.monotonic() < this.#fullUntil
+  }
+
+  /** Like `report`, for a job that a full store has refused. */
+  reportFullStore({ id, type, queue }: ClaimedJob, { code, message }: HoldfastError): number {
+    this.#warn(
+      { code, err: message, job_id: id, type, queue },
+      'postponed a job without using an attempt, because the store is full',
+    )
+    const delayMs = this.#nextDelayMs(this.#clock.monotonic())
+    this.#fullUntil = this.#lastDueAt + RETURN_MS
+    return delayMs
+  }
+
+  #nextDelayMs(now: number): number {
+    this.#lastDueAt = Math.min(now + DELAY_MAX_MS, Math.max(now + DELAY_MIN_MS, this.#lastDueAt + SPACING_MS))
     return Math.round(this.#lastDueAt - now)
   }
 

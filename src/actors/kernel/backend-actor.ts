@@ -8,6 +8,7 @@ import type { Backend } from '../../backends/backend.ts'
 import type {
   Ack,
   Claim,
+  FullStoreRule,
   MessageType,
   Reply,
   Request,
@@ -219,7 +220,11 @@ export class BackendActor {
       sizeMax: this.backend.limits.enqueueJobs,
       waitingMax: WAITING_JOBS_MAX,
       size: ({ events }) => totalWeight(events),
-      join: (requests) => ({ ...(requests[0] as Publish), events: requests.flatMap(({ events }) => events) }),
+      join: (requests) => ({
+        ...(requests[0] as Publish),
+        ...joinRules(requests),
+        events: requests.flatMap(({ events }) => events),
+      }),
       split: splitPublished,
       call: (request, deadlineAt) =>
         this.caller.call('stream.publish', request, this.remainingMs(deadlineAt), markResend),
@@ -288,7 +293,10 @@ export class BackendActor {
       if (call.claims.length > 0) return this.claims.send(call)
       if (!this.isolatedAcks.has(call.acks[0] as Ack)) return this.acks.send(call)
     }
-    if (type === 'job.enqueue') return this.enqueue(request as Enqueue)
+    if (type === 'job.enqueue') {
+      const call = request as Enqueue
+      return call.whenFull === 'always' ? this.enqueueEvenIfFull(call) : this.enqueue(call)
+    }
     if (type === 'stream.publish') {
       const publish = request as Publish
       return this.publishesTo(publish.stream).send(publish)
@@ -303,15 +311,23 @@ export class BackendActor {
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
   }
 
+  /** A merged call may only use the store's reserve, so a refused request is sent again alone. */
+  private enqueueEvenIfFull(request: Enqueue): Promise<Enqueued> {
+    return this.enqueue(request).catch((error: HoldfastError) => {
+      if (error.details?.reserve === undefined) throw error
+      return this.caller.call('job.enqueue', { ...request, resend: true }, this.deadlineMs)
+    })
+  }
+
   private enqueue(request: Enqueue): Promise<Enqueued> {
     const { jobs } = request
     if (!jobs.some(isKeyed)) return this.enqueues.send(request)
     if (jobs.some(isSequenced))
-      return this.sequencedEnqueues.send(jobs.some(isDebounced) ? { jobs, resend: true } : request)
+      return this.sequencedEnqueues.send(jobs.some(isDebounced) ? { ...request, resend: true } : request)
     if (this.lockingEnqueues?.accepts(request)) return this.lockingEnqueues.send(request)
     // A first try that timed out can still reach the store after newer inputs, so it must be checked like a resend.
     // @guard debounce-checks-late-first-try
-    if (jobs.some(isDebounced)) return this.debouncedEnqueues.send({ jobs, resend: true })
+    if (jobs.some(isDebounced)) return this.debouncedEnqueues.send({ ...request, resend: true })
     return this.keyedEnqueues.send(request)
   }
 
@@ -413,8 +429,11 @@ export const orderKeys = ({ jobs }: Enqueue): readonly string[] =>
 function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
   const jobs: JobDefinition[] = []
   for (const request of requests) for (const job of request.jobs) jobs.push(job)
-  return { jobs, resend: requests.some(({ resend }) => resend === true) }
+  return { jobs, resend: requests.some(({ resend }) => resend === true), ...joinRules(requests) }
 }
+
+const joinRules = (requests: readonly FullStoreRule[]): FullStoreRule | null =>
+  requests.some(({ whenFull }) => whenFull !== undefined) ? { whenFull: 'reserve' } : null
 
 function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly Enqueued[] {
   const nextResults = resultReader(reply.results)

@@ -61,10 +61,11 @@ interface LockFailure {
 
 /**
  * Calls that add data fail at once on a full store, so that the application can react. Other calls are retried, because
- * finishing jobs frees space.
+ * finishing jobs frees space. A store that has also used its reserve will not have room soon.
  */
-const failsFast = (type: MessageType, { code }: HoldfastError): boolean =>
-  code === 'STORE_FULL' && (type === 'job.enqueue' || type === 'queue.policy' || type === 'key.change')
+const failsFast = (type: MessageType, { code, details }: HoldfastError): boolean =>
+  code === 'STORE_FULL' &&
+  (details.reserve === 'used' || type === 'job.enqueue' || type === 'queue.policy' || type === 'key.change')
 
 /** These calls keep their deadline on a slow link, because the application decides whether to repeat them. */
 const STRICT_DEADLINE: readonly MessageType[] = [

@@ -21,6 +21,7 @@ import { CheckpointCache, type ParsedCheckpoint } from '../../steps/checkpoint-c
 import { StoreTime } from '../../steps/store-time.ts'
 import { type AttemptOwner, leaseEpochOf, leaseLost, postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { loadEach, loadField } from '../kernel/blobs.ts'
+import { postponeIfLasting } from './full-store.ts'
 import { OrderedResults } from './ordered-results.ts'
 import { SignalFilter } from './signal-filter.ts'
 
@@ -102,6 +103,7 @@ export class Checkpoints {
 
   /** Retries a store call for as long as the store is unavailable and the attempt is active. */
   async retryWhileUnavailable<T>(storeCall: () => Promise<T>): Promise<T> {
+    const calledAt = this.owner.env.clock.monotonic()
     for (;;) {
       try {
         const reply = storeCall()
@@ -109,6 +111,7 @@ export class Checkpoints {
         return await reply
       } catch (error) {
         postponeIfUnreadable(this.owner, error)
+        postponeIfLasting(this.owner, error, calledAt)
         this.requireActive()
         if (!isHoldfastError(error) || !error.retryable) throw error
         await delay(RETRY_DELAY_MS, this.owner.env.timers)

@@ -54,7 +54,9 @@ export class StepCallbacks {
     const { env, job } = checkpoints.owner
     checkpoints.requireActive()
     const signals = [{ id: job.id, name: signal, key: callbackKey(signal), value: CALLBACK_CLOSED }]
-    const { outcomes } = await checkpoints.retryWhileUnavailable(() => env.backend.ask('job.signal', { signals }))
+    const { outcomes } = await checkpoints.retryWhileUnavailable(() =>
+      env.backend.ask('job.signal', { signals, whenFull: 'always' }),
+    )
     await checkpoints.refresh()
     checkpoints.requireActive()
     const first = checkpoints.findSignal(signal)

@@ -46,8 +46,22 @@ export interface LockWait {
   readonly lockWaitMs?: number
 }
 
+/**
+ * Marks an enqueue, edit, signal or publish that a job needs in order to finish. A store that can exceed its limit
+ * accepts it while full: `always`, or while its `reserve` lasts. Use `always` only for a small and bounded write per job.
+ * If such a store refuses the write, `details.reserve` is `used`, or `unknown` if it cannot measure its reserve.
+ */
+export type WhenFull = 'always' | 'reserve'
+
+/** The largest values of a write that a full store `always` accepts. */
+export const SMALL_WRITE_BYTES = 16_384
+
+export interface FullStoreRule {
+  readonly whenFull?: WhenFull | undefined
+}
+
 export type MessageType = keyof BackendProtocol
-export type Request<T extends MessageType> = BackendProtocol[T]['request'] & LockWait
+export type Request<T extends MessageType> = BackendProtocol[T]['request'] & LockWait & FullStoreRule
 export type Reply<T extends MessageType> = BackendProtocol[T]['reply']
 export type BackendMessage = { [T in MessageType]: { readonly type: T } & Request<T> }[MessageType]
 export type BackendHandlers = { [T in MessageType]: (request: Request<T>) => Promise<Reply<T>> }

@@ -17,7 +17,9 @@ import { ScriptError } from '../../lua/key-map/codes.ts'
 import { Key, Meta } from '../../lua/key-map/keys.ts'
 import type { Variant } from '../../lua/loader.ts'
 import type { LuaScript } from '../../lua/script.ts'
+import type { FullStoreRule } from '../protocol/index.ts'
 import { replyWordOf } from './connection/errors.ts'
+import { Reserve } from './connection/reserve.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './connection/servers.ts'
 import { DependencyQueues } from './dependencies/dependency-queues.ts'
 import { namespaceKey, namespaceKeys, QueueKeys, registryKey } from './key.ts'
@@ -52,11 +54,23 @@ export class RedisSession {
   readonly scripts: LuaCatalog = loadCatalog()
   readonly dependencyQueues = new DependencyQueues()
   private readonly keysByQueue = new Map<string, QueueKeys>()
+  private reserve: Reserve | null = null
 
   constructor(
     readonly servers: RedisServers,
     readonly namespace: string,
   ) {}
+
+  /** Returns a view of this session whose scripts on queues follow the request's rule for a full server. */
+  following({ whenFull }: FullStoreRule): RedisSession {
+    if (whenFull === undefined) return this
+    this.reserve ??= new Reserve(this.servers)
+    return Object.create(this, { runScript: { value: this.reserve.runner(whenFull) } })
+  }
+
+  private runScript(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply> {
+    return this.servers.run(script, keys, args)
+  }
 
   keys(queue: string): QueueKeys {
     let keys = this.keysByQueue.get(queue)
@@ -160,7 +174,7 @@ export class RedisSession {
     }
     const script = queueKeys.isTopic ? (loadTopicCatalog().get(name) ?? this.scripts[name]) : this.scripts[name]
     const keys = queueKeys.of(script)
-    return this.servers.run(script, extraKey === null ? keys : [...keys, extraKey], args)
+    return this.runScript(script, extraKey === null ? keys : [...keys, extraKey], args)
   }
 
   /** Runs a variant of the enqueue script. The variants for topics and dependencies take no `wakeKey`. */
@@ -173,7 +187,7 @@ export class RedisSession {
     const keys = this.keys(queue)
     const script = loadEnqueue(keys.isTopic, variant)
     if (variant.dependencies !== undefined) this.dependencyQueues.add(queue)
-    return this.servers.run(script, wakeKey === null ? keys.of(script) : [...keys.of(script), wakeKey], args)
+    return this.runScript(script, wakeKey === null ? keys.of(script) : [...keys.of(script), wakeKey], args)
   }
 
   private async runWithDependencies(

@@ -106,7 +106,8 @@ export class RedisStore {
 
   readonly handlers = {
     'job.enqueue': (request) => {
-      const run = () => (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(this.context, request)
+      const context = request.whenFull ? { ...this.context, session: this.session.following(request) } : this.context
+      const run = () => (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(context, request)
       return request.jobs.some(isEntityMessage) ? this.outbox.beforeEnqueue(request.jobs).then(run) : run()
     },
     'job.ackAndClaim': async (request) => {
@@ -139,7 +140,7 @@ export class RedisStore {
     'job.steps': (request) => steps(this.session, request),
     'job.replays': (request) => replays(this.session, request),
     'job.signal': async (request) => {
-      const reply = await signal(this.session, request, this.onReady)
+      const reply = await signal(this.session.following(request), request, this.onReady)
       this.announce(jobHintsOf('job.signal', request, reply))
       return reply
     },
@@ -147,7 +148,7 @@ export class RedisStore {
     'job.cancel': (request) => cancel(this.session, request, this.onReady),
     'job.remove': (request) => remove(this.session, request, this.onRemoved),
     'job.promote': (request) => promote(this.session, request, this.onReady),
-    'job.edit': (request) => edit(this.session, request, this.onReady),
+    'job.edit': (request) => edit(this.session.following(request), request, this.onReady),
     'job.expire': (request) => expire(this.session, request),
     'job.idempotencyOwner': (request) => idempotencyOwner(this.session, request),
     'job.keyHolders': (request) => keyHolders(this.session, request),

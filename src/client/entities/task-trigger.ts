@@ -61,7 +61,8 @@ export class TaskTrigger implements TriggerHandler {
     if (lacksCodecFor(backend, record.state)) return false
     const [source = null] = (await backend.ask('job.get', { ids: [id] })).jobs
     if (source !== null && isWrapped(envelopeOf(toHookFailure(source)))) return false
-    const [result] = (await backend.ask('job.enqueue', { jobs: [this.#failureJob(id, task, source)] })).results
+    const jobs = [this.#failureJob(id, task, source)]
+    const [result] = (await backend.ask('job.enqueue', { jobs, whenFull: 'reserve' })).results
     return result?.outcome === 'created' || result?.outcome === 'deduplicated'
   }
 

@@ -1,6 +1,7 @@
 /** Sends events, directly or in the application's transaction. */
+
 import { encodeValue } from '../../backends/codec.ts'
-import type { EnqueueResult } from '../../backends/protocol/index.ts'
+import type { EnqueueResult, WhenFull } from '../../backends/protocol/index.ts'
 import { delay, type Timers } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'
 import {
@@ -62,12 +63,12 @@ export class EventSender {
     sendEventTx: (transaction, event, key, ...[value]) => this.#sendTx(transaction, event, key, value),
   }
 
-  async send({ job, input, options }: EventRequest): Promise<SentEvent> {
+  async send({ job, input, options }: EventRequest, whenFull?: WhenFull): Promise<SentEvent> {
     const { backend, definition } = this.#context
     const payload = encodeValue(input, 'value', definition.payloadBytesMax)
     for (;;) {
       const jobs = [asUndelivered({ ...prepareJob(toTarget(job), null, options, definition), payload })]
-      const sent = toSent((await backend.ask('job.enqueue', { jobs })).results[0] as EnqueueResult)
+      const sent = toSent((await backend.ask('job.enqueue', { jobs, whenFull })).results[0] as EnqueueResult)
       // The earlier value has expired.
       if (sent.deduplicated && (await this.delivery.get(sent.id)) === null) continue
       await this.delivery.deliver(sent.id).catch(this.delivery.warnOfFailure)

@@ -3,11 +3,13 @@
  * value win. It is `waiting` until its subscribers have their signals, so the store reports it for a poll if its sender
  * dies. It is then cancelled with `keep` as its retention.
  */
+
 import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import type { EventService, Subscription } from '../../actors/steps/event-service.ts'
 import { sizeOf } from '../../backends/codec.ts'
 import type { Dependency, NewSignal, StoredJob } from '../../backends/protocol/index.ts'
+import { SMALL_WRITE_BYTES } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { addressInSignal, EVENTS_QUEUE } from '../../core/event-names.ts'
 import type { JobDefinition, JobId, Payload } from '../../core/job.ts'
@@ -118,10 +120,11 @@ export class EventDelivery implements EventService, TriggerHandler {
       ({ id, signal }): NewSignal => ({ id, name: signal, key: `:${signal}`, value, keepIf: 'dlq' }),
     )
     const bytes = sizeOf(value)
+    const whenFull = bytes <= SMALL_WRITE_BYTES ? 'always' : 'reserve'
     while (pending.length > 0) {
       const forwarded: NewSignal[] = []
       for (const signals of chunksOf(pending, () => bytes, { size: SIGNAL_BYTES_PER_CALL })) {
-        const { outcomes } = await this.context.backend.ask('job.signal', { signals })
+        const { outcomes } = await this.context.backend.ask('job.signal', { signals, whenFull })
         signals.forEach((signal, index) => {
           const outcome = outcomes[index]
           if (outcome === 'full') full.add(signal.id)

@@ -64,11 +64,12 @@ export class WaitLists {
     const after = { parents: [LIST_POLL], onFailure: 'run' } as const
     for (;;) {
       const jobs = [{ ...prepareJob(toTarget(LIST_TYPE), null, options, this.definition), after, children }]
-      const { id, outcome } = accepted((await backend.ask('job.enqueue', { jobs })).results[0] as EnqueueResult)
+      const { results } = await backend.ask('job.enqueue', { jobs, whenFull: 'always' })
+      const { id, outcome } = accepted(results[0] as EnqueueResult)
       if (outcome === 'created') return
       await backend.ask('dependency.create', { dependencies: children.map((child) => ({ parent: id, child })) })
       // The edit changes nothing, but waits for a concurrent removal, which may not have seen the new triggers.
-      if ((await backend.ask('job.edit', { id, priority: 0 })).outcome === 'edited') return
+      if ((await backend.ask('job.edit', { id, priority: 0, whenFull: 'always' })).outcome === 'edited') return
       // A list that an operator has cancelled still holds its key.
       await this.remove([id])
     }

@@ -120,8 +120,10 @@ export class HookTrigger implements TriggerHandler {
       return false
     }
     const job = buildHookJob(source, hook, this.#context)
-    const send = async (placement: { readonly keyHash?: number }): Promise<EnqueueResult['outcome'] | undefined> =>
-      (await backend.ask('job.enqueue', { jobs: [{ ...job, ...placement }], resend: true })).results[0]?.outcome
+    const send = async (placement: { readonly keyHash?: number }): Promise<EnqueueResult['outcome'] | undefined> => {
+      const jobs = [{ ...job, ...placement }]
+      return (await backend.ask('job.enqueue', { jobs, resend: true, whenFull: 'reserve' })).results[0]?.outcome
+    }
     let outcome = await send({})
     // The hook's queue is a topic, which accepts only jobs with a key.
     if (outcome === 'misplaced') outcome = await send({ keyHash: hashOfKey(source.id) })

@@ -4,7 +4,7 @@
  */
 
 import { loadField } from '../../actors/kernel/blobs.ts'
-import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
+import type { EnqueueResult, StoredJob, WhenFull } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
@@ -83,37 +83,52 @@ export class JobOperations {
     job: JobContract | string,
     input: unknown,
     options: EnqueueOptions = {},
-    workerMiddleware?: readonly Middleware[],
+    fromHandler?: { readonly middleware: readonly Middleware[] | undefined; readonly whenFull: WhenFull },
   ): Promise<JobHandle> {
     this.#context.backend.requireCapacity()
     const target = toTarget(job)
-    const definition = prepareJob(target, input, options, addMiddleware(this.#context.definition, workerMiddleware))
+    const definition = prepareJob(
+      target,
+      input,
+      options,
+      addMiddleware(this.#context.definition, fromHandler?.middleware),
+    )
     const validation = validateJob(target, definition)
-    if (definition.sequence !== undefined)
-      return await this.#context.callOrder.send(definition, validation, () => this.#storeTraced(definition, false, job))
+    const store = () => this.#storeTraced(definition, false, job, fromHandler?.whenFull)
+    if (definition.sequence !== undefined) return await this.#context.callOrder.send(definition, validation, store)
     if (validation !== undefined) await validation
-    return await this.#storeTraced(definition, false, job)
+    return await store()
   }
 
   /** With `resend`, the store treats an existing job with the same id as this job. */
-  #storeTraced(definition: JobDefinition, resend = false, job?: JobContract | string): Promise<JobHandle> {
+  #storeTraced(
+    definition: JobDefinition,
+    resend = false,
+    job?: JobContract | string,
+    whenFull?: WhenFull,
+  ): Promise<JobHandle> {
     const tracer = this.#context.spans.on
-    if (tracer === null) return this.#storeJob(definition, resend, job)
-    return tracer.enqueue([definition], ([traced = definition]) => this.#storeJob(traced, resend, job))
+    if (tracer === null) return this.#storeJob(definition, resend, job, whenFull)
+    return tracer.enqueue([definition], ([traced = definition]) => this.#storeJob(traced, resend, job, whenFull))
   }
 
   /**
    * A job with parents is registered with them first. After it is stored, they are checked again in case one just
    * finished.
    */
-  async #storeJob(definition: JobDefinition, resend: boolean, job?: JobContract | string): Promise<JobHandle> {
+  async #storeJob(
+    definition: JobDefinition,
+    resend: boolean,
+    job?: JobContract | string,
+    whenFull?: WhenFull,
+  ): Promise<JobHandle> {
     const { backend, dependencyResolver } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
     if (definition.after !== undefined) {
       requireIds(definition)
       jobs = await registerWithParents([withParents(definition)], this.#context)
     }
-    const { results } = await backend.ask('job.enqueue', { jobs, resend })
+    const { results } = await backend.ask('job.enqueue', { jobs, resend, whenFull })
     // @guard enqueue-checks-finished-parents
     if (definition.after !== undefined) dependencyResolver.checkParents(dependenciesOf(jobs))
     return this.#toHandle(results[0], job)

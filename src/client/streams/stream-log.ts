@@ -2,7 +2,9 @@
  * The client's access to one stream. It registers the stream on first use and writes events in publish order.
  * Publishers and consumers also trigger retention, at most once a minute.
  */
+
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
+import type { WhenFull } from '../../backends/protocol/index.ts'
 import { FEED, type NewEvent, type Request, type Stream } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { nonce } from '../../core/random.ts'
@@ -145,12 +147,16 @@ export class StreamLog {
     return tracer.publish(this.name, events.length, (trace) => store(events.map((event) => ({ ...event, trace }))))
   }
 
-  publish(events: readonly UnplacedEvent[]): Promise<readonly EventPlace[]> {
-    return this.traced(events, (traced) => this.#publish(traced))
+  publish(events: readonly UnplacedEvent[], whenFull?: WhenFull): Promise<readonly EventPlace[]> {
+    return this.traced(events, (traced) => this.#publish(traced, whenFull))
   }
 
   /** A batch above the store's limit is split into several calls. */
-  async #publish(events: readonly UnplacedEvent[], isRetry = false): Promise<readonly EventPlace[]> {
+  async #publish(
+    events: readonly UnplacedEvent[],
+    whenFull?: WhenFull,
+    isRetry = false,
+  ): Promise<readonly EventPlace[]> {
     const keylessHash = this.nextKeylessHash()
     const opening = this.open()
     const partitionCount = await opening
@@ -161,11 +167,11 @@ export class StreamLog {
     const positions: EventPlace[] = []
     const size = this.#context.backend.backend.limits.enqueueJobs
     for (const batch of chunksOf(partitionedEvents, weightOf, { size })) {
-      const stored = await this.#store(batch)
+      const stored = await this.#store(batch, whenFull)
       if (stored === null) {
         // The stream was deleted. Concurrent publishes share one new registration.
         if (this.#opening === opening) this.forget()
-        if (positions.length === 0 && !isRetry) return this.#publish(events, true)
+        if (positions.length === 0 && !isRetry) return this.#publish(events, whenFull, true)
         const problem = `the stream ${this.name} was deleted during the publish; publish the events again`
         throw new HoldfastError('INVALID_STATE', problem, { details: { stream: this.name } })
       }
@@ -177,9 +183,9 @@ export class StreamLog {
   }
 
   /** Returns null if the stream or a partition no longer exists. */
-  async #store(events: readonly NewEvent[]): Promise<readonly EventPlace[] | null> {
+  async #store(events: readonly NewEvent[], whenFull?: WhenFull): Promise<readonly EventPlace[] | null> {
     const { backend, random } = this.#context
-    const request = { stream: this.name, nonce: nonce(random), resend: false, events }
+    const request = { stream: this.name, nonce: nonce(random), resend: false, events, whenFull }
     const { offsets } = await backend.ask('stream.publish', request)
     return offsets === null ? null : events.map(({ partition }, index) => ({ partition, offset: offsets[index] ?? 0 }))
   }

@@ -3,6 +3,7 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readHolder } from '../../actors/streams/lease.ts'
 import { decodeForDisplay, decodeValue } from '../../backends/codec.ts'
+import type { WhenFull } from '../../backends/protocol/index.ts'
 import { FEED, type Stream } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
@@ -94,8 +95,13 @@ export class StreamOperations {
   }
 
   /** Implements `ctx.publish`. */
-  async publish(stream: string, event: NewStreamEvent, options?: PublishOptions): Promise<EventPlace> {
-    return this.#publish({ log: this.#open(stream, {}).log }, event, options)
+  async publish(
+    stream: string,
+    event: NewStreamEvent,
+    options?: PublishOptions,
+    whenFull?: WhenFull,
+  ): Promise<EventPlace> {
+    return this.#publish({ log: this.#open(stream, {}).log }, event, options, whenFull)
   }
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
@@ -119,11 +125,16 @@ export class StreamOperations {
     return prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
   }
 
-  async #publish({ log, schemas }: TypedStream, event: NewStreamEvent, options: PublishOptions = {}) {
+  async #publish(
+    { log, schemas }: TypedStream,
+    event: NewStreamEvent,
+    options: PublishOptions = {},
+    whenFull?: WhenFull,
+  ) {
     const prepared = this.#prepare(log, event, options)
     const validation = checkEvent(schemas, prepared)
     if (validation !== undefined) await validation
-    return firstPosition(await log.publish([prepared]))
+    return firstPosition(await log.publish([prepared], whenFull))
   }
 
   async #publishMany({ log, schemas }: TypedStream, events: readonly NewStreamEvent[]) {

@@ -48,7 +48,7 @@ const mergedCalls = (backend: BackendActor) => ({
     return reply.jobs
   }, RECORDS_BATCH_SIZE),
   sendSignals: batchedWrites(async (signals: readonly NewSignal[], wait) => {
-    const reply = await backend.ask('job.signal', { signals, ...wait })
+    const reply = await backend.ask('job.signal', { signals, whenFull: 'always', ...wait })
     return reply.outcomes
   }, BRIEF_WAIT),
   createDependencies: batchedWrites(async (dependencies: readonly Dependency[], wait) => {

@@ -95,12 +95,13 @@ export class Streams {
 
   /** Appends events to one partition atomically, and returns the offset of the first. Null if it no longer exists. */
   private async append(
-    { stream, nonce, resend }: Request<'stream.publish'>,
+    { stream, nonce, resend, whenFull }: Request<'stream.publish'>,
     [partition, events]: readonly [number, readonly NewEvent[]],
   ): Promise<readonly [partition: number, first: number] | null> {
+    const session = this.session.following({ whenFull })
     const send = async (isRecordFresh: boolean) => {
       const args = [nonce, resend ? 1 : 0, isRecordFresh ? 1 : 0, ...packEvents(events)]
-      return listOf(await this.session.run('stream_publish', partitionQueueName(stream, partition), args))
+      return listOf(await session.run('stream_publish', partitionQueueName(stream, partition), args))
     }
     let reply = await send(false)
     if (reply.length === 0) {
