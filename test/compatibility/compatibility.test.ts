@@ -110,6 +110,20 @@ test('selects the tests that reach the public API, also through a helper or a ch
   ])
 })
 
+test.each([
+  ["connect('memory:orders')", 'isolated'],
+  ['new MemoryBackend(name, options)', 'isolated'],
+  ["connect('memory:')", 'general'],
+  ["new MemoryBackend('', options)", 'general'],
+])('a test whose helper calls %s is in the project %s', (code, project) => {
+  const folder = folderWith({
+    'package.json': manifest({ '.': ENTRY }),
+    'test/a/store.test.ts': "import './store.ts'",
+    'test/a/store.ts': `import { connect } from 'holdfast'\n${code}`,
+  })
+  expect(selectTests(folder)).toMatchObject([{ project }])
+})
+
 test('a child process finds a moved module at its old path', () => {
   const cwd = folderWith({
     'package.json': manifest({}),

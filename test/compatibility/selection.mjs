@@ -35,7 +35,7 @@ const MANY_SEEDS = /^test\/(applications\/applications|xstate\/differential\/dif
 /** Code that depends on the state of its process. Other files of the default run share processes, which saves CPU. */
 const PROCESS_STATE = /vi\.mock|useFakeTimers|'@opentelemetry|'prom-client|'node:v8/
 /** A named memory store lives as long as its process, and two files may choose the same name. */
-const NAMED_STORE = /['`]memory:[\w$]|backends\/memory\.ts|MemoryBackend\(['`]\w/
+const NAMED_STORE = /['`]memory:[\w$]|new MemoryBackend\((?!'')/
 
 const TYPE_IMPORT = /^import type [^']*'[^']*'/gm
 const SCRIPT_PATH = /'([\w./-]+\.[cm]?[jt]s)'/g
