@@ -1,6 +1,5 @@
 /** Sends large bodies to every HTTP route, and prints the statuses by source file. Run it with a heap of 64 MB. */
 import { once } from 'node:events'
-import { createServer } from 'node:http'
 import { gzipSync } from 'node:zlib'
 import express from 'express'
 import fastify from 'fastify'
@@ -11,6 +10,7 @@ import { toNodeHandler } from 'holdfast/node'
 import { Hono } from 'hono'
 import Koa from 'koa'
 import renderHandler from '../support/handlers/steps/callbacks.mjs'
+import { createServer } from '../support/http-server.mjs'
 
 const MB = 1_000_000
 const callbacks = { baseUrl: 'https://app.test/hooks', secret: '0123456789abcdef'.repeat(2) }

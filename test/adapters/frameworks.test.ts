@@ -1,6 +1,6 @@
 /** Mounts the dashboard in each framework, behind the application's own authentication and body parsers. */
 import 'reflect-metadata'
-import { createServer, type RequestListener, type Server } from 'node:http'
+import type { RequestListener, Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { All, type CanActivate, Controller, type ExecutionContext, Module, Req, Res, UseGuards } from '@nestjs/common'
@@ -18,6 +18,7 @@ import { Hono } from 'hono'
 import Koa from 'koa'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gate, within } from '../support/event.ts'
+import { createServer } from '../support/http-server.mjs'
 import { ANNA, mayDo, userOf } from '../support/servers/login.ts'
 
 const WRITE = { 'content-type': 'application/json', 'x-holdfast': '1' }

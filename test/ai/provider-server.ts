@@ -1,10 +1,11 @@
 /** A local server for the real OpenAI and Anthropic providers of both SDK versions. They cannot reach another address. */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { createServer, type ServerResponse } from 'node:http'
+import type { ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { onTestFinished } from 'vitest'
+import { createServer } from '../support/http-server.mjs'
 import { ANSWER_FORMATS, type Block, type Provider, type Refusal, type WireEvent } from './provider-formats.ts'
 import { providersAt } from './provider-models.ts'
 

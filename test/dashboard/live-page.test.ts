@@ -1,5 +1,5 @@
 /** Tests live updates of the job screens in Chromium. */
-import { createServer, type Server } from 'node:http'
+import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import {
   connect,
@@ -15,6 +15,7 @@ import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import { launchChromium } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
+import { createServer } from '../support/http-server.mjs'
 import { silent } from '../support/silent.ts'
 
 /** Longer than the polling interval of a job list. */

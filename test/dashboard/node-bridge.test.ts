@@ -1,9 +1,10 @@
 /** Tests the conversion between `node:http` and Fetch API requests and responses. */
-import { createServer, request, type Server } from 'node:http'
+import { request, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { toNodeHandler, type WebHandler } from 'holdfast/node'
 import { afterEach, expect, test } from 'vitest'
 import { gate, within } from '../support/event.ts'
+import { createServer } from '../support/http-server.mjs'
 
 const servers: Server[] = []
 afterEach(() => {

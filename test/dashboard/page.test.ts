@@ -1,5 +1,5 @@
 /** Tests the screens for queues, workers, schedules, topics and streams in Chromium with real jobs. */
-import { createServer, type Server } from 'node:http'
+import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
@@ -8,6 +8,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
 import { launchChromium, watchRequests } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
+import { createServer } from '../support/http-server.mjs'
 import { silent } from '../support/silent.ts'
 
 /** Shorter than the test timeout, so that a failure names the step that hung. */

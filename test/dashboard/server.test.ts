@@ -1,13 +1,14 @@
 /** Tests the dashboard's request handler, both directly and over `node:http`. */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { createServer, type Server } from 'node:http'
+import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { connect, type DashboardOptions, type Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { createRoutes } from '#dist/src/dashboard/server/server.js'
 import { createFixture } from '../support/dashboard.ts'
+import { createServer } from '../support/http-server.mjs'
 
 let hf: Holdfast
 beforeEach(async () => {

@@ -1,6 +1,6 @@
 /** Tests that the data API stores each value of a request body unchanged, or rejects the request. */
 import { once } from 'node:events'
-import { createServer, type RequestListener } from 'node:http'
+import type { RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import express from 'express'
@@ -15,6 +15,7 @@ import { pino } from 'pino'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { startNode } from '../support/cli.ts'
 import { fc } from '../support/fast-check.ts'
+import { createServer } from '../support/http-server.mjs'
 
 const HEADERS = { authorization: 'Bearer secret', 'x-holdfast': '1' }
 const OPTIONS = { authorize: () => ({ can: ['enqueue', 'replay', 'signal'], inputs: true }) } satisfies DashboardOptions

@@ -1,6 +1,5 @@
 /** Helpers that call the dashboard's data API routes directly, without HTTP. */
 import { randomUUID } from 'node:crypto'
-import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { DashboardHandler, Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
@@ -18,6 +17,7 @@ import { ABILITIES } from '#dist/src/dashboard/api.js'
 import type { Access, RouteContext } from '#dist/src/dashboard/server/context.js'
 import type { DataSource } from '#dist/src/dashboard/server/data-source.js'
 import { JOB_ROUTES } from '#dist/src/dashboard/server/server.js'
+import { createServer } from './http-server.mjs'
 import { silent } from './silent.ts'
 
 export const FULL_ACCESS: Access = { name: 'anna', can: new Set(ABILITIES), inputs: true, queues: null }

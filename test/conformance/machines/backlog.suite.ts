@@ -3,7 +3,6 @@
  * local server with `fetch` and axios. The clocks advance in ticks, and the server answers after a number of ticks.
  */
 import { once } from 'node:events'
-import { createServer } from 'node:http'
 import axios from 'axios'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { expect, it, onTestFinished } from 'vitest'
@@ -12,6 +11,7 @@ import { LATE_MS } from '#dist/src/entities/machine-clock.js'
 import { SeededRandom } from '../../simulation/random.ts'
 import { BUSY, Disturbances } from '../../support/disturbances.ts'
 import { eventually, gate } from '../../support/event.ts'
+import { createServer } from '../../support/http-server.mjs'
 import { seeds } from '../../support/seeds.ts'
 import type { SuiteContext } from '../harness.ts'
 

@@ -1,5 +1,5 @@
 // Serves a dashboard and prints its port. It is killed after storing a given number of jobs, before the reply arrives.
-import { createServer } from 'node:http'
+import { createServer } from '../http-server.mjs'
 import { importBuilt } from './built.mjs'
 import { args, openRaw, say } from './store.mjs'
 
