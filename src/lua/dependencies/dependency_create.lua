@@ -2,7 +2,7 @@
 -- A failed parent counts as resolved once a replay (a new job that runs it again) has completed.
 --
 --! keys: meta definitions runs scheduled retrying waiting_index retry_settings parents children pending_notifications
---!   pinned_parents
+--!   pinned_parents job_expiry idempotency_keys cancelled dlq
 --! args per dependency:
 --!   parent  the parent's id
 --!   child   the child's full id
@@ -56,6 +56,14 @@ local function can_add_child(id, child, new_status)
   return true
 end
 
+-- A full server deletes completed jobs early, but keeps their idempotency keys (see history_delete.lua). An enqueue
+-- still returns the id of such a job, so that id must work as a parent.
+local function state_of_missing(id)
+  local has_kept_key = redis.call('HEXISTS', Key.idempotency_keys, id) == 1 and redis.call('ZSCORE', Key.job_expiry, id)
+  local has_failed = redis.call('ZSCORE', Key.dlq, id) or redis.call('ZSCORE', Key.cancelled, id) -- deleted by hand
+  return has_kept_key and not has_failed and StateCode.COMPLETED or StateCode.NOT_FOUND
+end
+
 -- Redis does not roll back a script that fails, so these checks come before the first write.
 AssertType.hash(Key.meta)
 AssertType.hash(Key.retry_settings)
@@ -67,7 +75,11 @@ local parent_ids, registered = {}, {}
 for id in bulk.each_pair(ARGV) do
   parent_ids[#parent_ids + 1] = id
 end
-for index, state_code in ipairs(read_states.read(parent_ids)) do
+local state_codes, missing_states = read_states.read(parent_ids), {}
+for index, id in ipairs(parent_ids) do
+  if state_codes[index] == StateCode.NOT_FOUND then missing_states[id] = state_of_missing(id) end
+end
+for index, state_code in ipairs(state_codes) do
   local id = parent_ids[index]
   if state_code ~= StateCode.NOT_FOUND and not registered[id] then registered[id] = register_parent(id, state_code) end
 end
@@ -76,7 +88,7 @@ end
 local replies, new_members = {}, {}
 for id, child in bulk.each_pair(ARGV) do
   local parent = registered[id]
-  replies[#replies + 1] = parent and parent.reply or StateCode.NOT_FOUND
+  replies[#replies + 1] = parent and parent.reply or missing_states[id]
   if parent and can_add_child(id, child, parent.child_status) then
     bulk.add_pair(new_members, Score.LEXICAL, id .. parent.child_status .. child)
   end
