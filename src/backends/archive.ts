@@ -2,7 +2,7 @@
  * The archive of a store that keeps its history in memory. Each operation is a long series of short, atomic calls. It
  * can be interrupted at any point, and any number of processes can run it at once.
  */
-import type { StoredJob } from './protocol/index.ts'
+import type { Reply, StoredJob } from './protocol/index.ts'
 
 export const predatesArchive = (version: string): boolean => /^0\.[0-8]\./.test(version)
 
@@ -20,10 +20,16 @@ export interface OldJob
   readonly ageMs: number
 }
 
+export type OldParent = Reply<'dependency.due'>['expiring'][number]
+
 /** Decides which completed jobs a nearly full server may delete, among those that have the default retention. */
 export interface DeletionRule {
   allowsQueue(queue: string): boolean
   allowsJob(job: OldJob): boolean
+  /** Returns the parents that no child or trigger needs, with the number of children that were checked. */
+  findUnused(
+    parents: readonly OldParent[],
+  ): Promise<readonly { readonly parent: string; readonly childCount: number }[]>
 }
 
 export interface ShortenedHistory {
@@ -40,7 +46,7 @@ export interface Archive {
   turnOff(): Promise<number>
   /** Archives finished jobs, and deletes the values of deleted jobs. `proceed` is awaited between batches. */
   maintain(proceed: () => Promise<boolean>): Promise<void>
-  /** True if the archive is on, and a server has passed 90% of its memory limit. */
+  /** True if the archive is on, and a server refuses writes for memory, or is above 90% and cannot evict. */
   isNearlyFull(): Promise<boolean>
   /** Deletes the oldest completed jobs of nearly full servers. Returns null if it has deleted none. */
   shortenHistory(rule: DeletionRule, isActive: () => boolean): Promise<ShortenedHistory | null>

@@ -19,3 +19,9 @@ export async function readMemoryReports(store: Holdfast): Promise<readonly Memor
   }
   return reports
 }
+
+/** Returns the figure that the host does not report, if any. */
+export async function readHiddenMemory(store: Holdfast): Promise<'limit' | 'usage' | undefined> {
+  const { backend } = clientInternals(store).engine
+  return (await backend.inspect(backend.deadlineMs, 'space')).hiddenMemory
+}

@@ -177,7 +177,7 @@ export const WARNINGS = {
   },
   HISTORY_SHORTENED: {
     action: 'fixStore',
-    meaning: 'Redis passed 90% of `maxmemory`, so the oldest completed jobs were deleted before their retention ended',
+    meaning: 'Redis was nearly full, so the oldest completed jobs were deleted before their retention ended',
     advice: 'Add memory, or set a [retention that fits](../operations/redis.md#a-nearly-full-server)',
     repeat: RATE_LIMITED,
   },

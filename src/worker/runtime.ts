@@ -212,7 +212,7 @@ export class Runtime {
       reapMs: settings.reapMs,
       typeRetention: new TypeRetention(engine, this.published),
       skips: (task) => this.fleet.skips(task),
-      startedCount: () => this.startedCount,
+      dependencyResolver: engine.dependencyResolver,
       checkSpace: engine.checkSpace,
       afterGap: () => this.keeper.afterGap(),
       beforeExpiry: (leases) => engine.lateHooks.beforeExpiry(leases),

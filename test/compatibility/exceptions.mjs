@@ -12,6 +12,11 @@
  */
 export const EXCEPTIONS = {
   '0.9.0': [
+    ...['killed', 'stopped'].map((fault) => ({
+      file: 'test/runtime/periodic-tasks.test.ts',
+      title: `an idle fleet > checks the memory once at first, and after a holder is ${fault}`,
+      corrects: 'A task holder that started no job stopped checking the memory, while other processes filled Redis.',
+    })),
     ...[6, 7].flatMap((version) => [
       {
         file: 'test/ai/server-approval.test.ts',

@@ -90,21 +90,28 @@ const FAULTS = {
 
 describe('an idle fleet', () => {
   test.each(['killed', 'stopped'] as const)(
-    'checks the memory once at first, and after a holder is %s',
+    'checks the memory in one worker every 5 s, also after a holder is %s',
     async (fault) => {
       let checks = 0
       const isNearlyFull = async (): Promise<boolean> => {
         checks += 1
         return false
       }
-      const fleet = newFleet({ archive: { isNearlyFull } as Archive })
+      // An outage during a round must not stop the checks either.
+      const maintain: Archive['maintain'] = () => Promise.reject(new HoldfastError('STORE_UNAVAILABLE', 'down'))
+      const fleet = newFleet({ archive: { isNearlyFull, maintain } as Archive })
       const holder = await fleet.add()
       await fleet.addMany(3)
       await fleet.run(11_000)
-      expect(checks).toBe(1)
+      const checksIn20s = async (): Promise<number> => {
+        checks = 0
+        await fleet.run(20_000)
+        return checks
+      }
+      expect(await checksIn20s()).toBe(4)
       FAULTS[fault](holder)
       await fleet.run(30_000)
-      expect(checks).toBe(2)
+      expect(await checksIn20s()).toBe(4)
     },
   )
 

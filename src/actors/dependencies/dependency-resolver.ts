@@ -83,6 +83,8 @@ export class DependencyResolver {
   /** The triggers that have failed in this round, by job. Only `notify` and `processDue` run them again. */
   readonly #failedTriggers = new Map<JobId, Set<string>>()
   readonly #dueWaiters = new Set<{ stepsLeft: number; readonly resolve: () => void }>()
+  /** Calls of `findExpendable`. They run triggers, so they wait for a step of the round. */
+  readonly #queries: (() => Promise<void>)[] = []
   #isDue = false
   #round: Promise<void> | null = null
   #finishedRounds = 0
@@ -142,6 +144,17 @@ export class DependencyResolver {
     void this.#startRound()
   }
 
+  /**
+   * Returns the parents that may be deleted before their retention ends. The rule is that of retention, except that a
+   * dead or cancelled child keeps its parents, because its replay reads their outputs. Rejects if the store fails.
+   */
+  findExpendable(parents: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
+    return new Promise((resolve, reject) => {
+      this.#queries.push(() => this.#findUnused(parents, (state) => state === 'completed').then(resolve, reject))
+      void this.#startRound()
+    })
+  }
+
   /** Processes the pending notifications and polls that the store has. Resolves when that work is done. */
   processDue(): Promise<void> {
     this.#isDue = true
@@ -183,7 +196,7 @@ export class DependencyResolver {
   get #hasWork(): boolean {
     const dependencyCount = this.#uncheckedDependencies.length + this.#unregistered.length
     const parentCount = this.#finishedParents.length + this.#notified.length + this.#unusedParents.length
-    return this.#isDue || dependencyCount + parentCount > 0
+    return this.#isDue || dependencyCount + parentCount + this.#queries.length > 0
   }
 
   /** Clears `#round` in the same tick as the last check for work, so that later work always starts a new round. */
@@ -225,6 +238,8 @@ export class DependencyResolver {
   }
 
   async #step(): Promise<void> {
+    const query = this.#queries.shift()
+    if (query !== undefined) return query()
     const unconfirmedCount = this.#notified.reduce((sum, { children }) => sum + children.length, 0)
     if (this.#uncheckedDependencies.length + this.#unregistered.length > 0) {
       await this.#notifyIfFinished(this.#uncheckedDependencies.splice(0))
@@ -289,7 +304,7 @@ export class DependencyResolver {
     await this.#registerAndNotify(waits)
     await this.#triggers.poll(waits.filter(({ parent }) => isTrigger(parent)))
     if (expiring.length === 0) return
-    const unusedParents = await this.#findUnused(expiring)
+    const unusedParents = await this.#findUnused(expiring, isTerminal)
     this.#unusedParents.push(...unusedParents)
   }
 
@@ -363,11 +378,14 @@ export class DependencyResolver {
   }
 
   /** Returns the parents whose children have all finished, and whose triggers no longer need them. */
-  async #findUnused(expiring: readonly ExpiringParent[]): Promise<readonly UnusedParent[]> {
+  async #findUnused(
+    expiring: readonly ExpiringParent[],
+    isFinal: (state: JobState) => boolean,
+  ): Promise<readonly UnusedParent[]> {
     const states = await this.#readChildStates(expiring.flatMap(({ children }) => children))
     const candidates: (ExpiringParent & FinishedChildren)[] = []
     for (const expiringParent of expiring) {
-      const finishedChildren = await this.#listIfFinished(expiringParent, states)
+      const finishedChildren = await this.#listIfFinished(expiringParent, states, isFinal)
       if (finishedChildren !== null) candidates.push({ ...expiringParent, ...finishedChildren })
     }
     const needed = await this.#findNeededByTriggers(candidates.filter(({ triggerIds }) => triggerIds.length > 0))
@@ -401,9 +419,10 @@ export class DependencyResolver {
   async #listIfFinished(
     { parent, finishedAgoMs, children }: ExpiringParent,
     firstPageStates: ReadonlyMap<JobId, JobState | null>,
+    isFinal: (state: JobState) => boolean,
   ): Promise<FinishedChildren | null> {
     const hasFinished = (state: JobState | null): boolean =>
-      state === null ? finishedAgoMs >= CHILD_STORE_TIMEOUT_MS : isTerminal(state)
+      state === null ? finishedAgoMs >= CHILD_STORE_TIMEOUT_MS : isFinal(state)
     let states = firstPageStates
     let childCount = 0
     const triggerIds: string[] = []

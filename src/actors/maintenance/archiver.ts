@@ -12,11 +12,13 @@ import {
   retentionIn,
   SCHEDULED_JOB_MIN_MS,
 } from '../../definitions/retention.ts'
+import type { DependencyResolver } from '../dependencies/dependency-resolver.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 
-interface ArchiverContext extends Pick<ActorServices, 'backend' | 'clock' | 'warn'> {
+export interface ArchiverContext extends Pick<ActorServices, 'backend' | 'clock' | 'warn'> {
   readonly retention: Retention
+  readonly dependencyResolver: DependencyResolver
 }
 
 /** Compression gets this long to free memory before any job is deleted. */
@@ -49,13 +51,13 @@ async function makeRoom(context: ArchiverContext, archive: Archive, isActive: ()
   const since = new Date(context.clock.now() - reachMs).toISOString()
   context.warn(
     { code: 'HISTORY_SHORTENED', deleted, reach_ms: reachMs },
-    `Redis passed 90% of maxmemory, so ${deleted} completed jobs were deleted early. The history reaches back to ${since}`,
+    `Redis was nearly full, so ${deleted} completed jobs were deleted early. The history reaches back to ${since}`,
   )
   return !(await archive.isNearlyFull())
 }
 
 /** A job records whether it finished with the default retention. This also protects jobs under a newer setting. */
-async function readDeletionRule({ backend, retention }: ArchiverContext): Promise<DeletionRule> {
+async function readDeletionRule({ backend, retention, dependencyResolver }: ArchiverContext): Promise<DeletionRule> {
   const { workers } = await listWorkers(backend, DEFAULTS.workerLiveMs)
   const ownRetention = new Set(
     workers
@@ -67,6 +69,7 @@ async function readDeletionRule({ backend, retention }: ArchiverContext): Promis
     allowsQueue: (queue) => isDefaultForCompleted(retentionIn(retention, queue)),
     allowsJob: (job) =>
       !ownRetention.has(`/${job.type}`) && !ownRetention.has(`${job.queue}/${job.type}`) && !isNeeded(job),
+    findUnused: (parents) => dependencyResolver.findExpendable(parents),
   }
 }
 
@@ -80,7 +83,7 @@ function isNeeded({ metadata, idempotencyKey, replayOf, sequence, ageMs }: OldJo
 /** The rounds of one worker. Its methods never reject, and do nothing while a round is running. */
 export class Archiver {
   #isRunning = false
-  #hasMadeRoom = true
+  #mayRunEarly = true
 
   constructor(
     private readonly context: ArchiverContext,
@@ -90,16 +93,17 @@ export class Archiver {
   async run(): Promise<void> {
     if (this.#isRunning) return
     this.#isRunning = true
-    this.#hasMadeRoom = await maintainArchive(this.context, this.isActive).catch(({ code, message }: HoldfastError) => {
+    this.#mayRunEarly = await maintainArchive(this.context, this.isActive).catch((error: HoldfastError) => {
+      const { code, message, retryable } = error
       if (this.isActive()) this.context.warn({ code }, `archiving failed and will be retried: ${message}`)
-      return false
+      return retryable
     })
     this.#isRunning = false
   }
 
-  /** A busy server can fill its last tenth between two rounds. An early round is useless if the last one has failed. */
+  /** A busy server can fill up between two rounds. An early round is useless if the last one could not make room. */
   async runIfNearlyFull(): Promise<void> {
-    if (this.#isRunning || !this.#hasMadeRoom) return
+    if (this.#isRunning || !this.#mayRunEarly) return
     if (await this.context.backend.backend.archive?.isNearlyFull().catch(() => false)) await this.run()
   }
 }

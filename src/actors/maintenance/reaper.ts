@@ -26,7 +26,7 @@ import { mayRun } from '../../core/worker-handlers.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
-import { Archiver } from './archiver.ts'
+import { Archiver, type ArchiverContext } from './archiver.ts'
 import { loadCrashDetector } from './crash-detector.ts'
 import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
 import type { TypeRetention } from './type-retention.ts'
@@ -54,8 +54,7 @@ export interface ReaperOptions extends ActorServices {
   readonly beforeExpiry?: (leases: readonly ExpiredLease[]) => Promise<ReadonlyMap<JobId, AttemptCounts>>
   /** Called for each expired lease that this reaper recovered. */
   readonly onReaped: (reaped: Reaped) => void
-  /** The number of jobs that this worker has started. An idle worker checks the store's memory less often. */
-  readonly startedCount?: () => number
+  readonly dependencyResolver: ArchiverContext['dependencyResolver']
   /** Logs a store that is running out of space. Never rejects. */
   readonly checkSpace?: () => Promise<void>
   /** Delivers pending dependency notifications. */
@@ -120,13 +119,11 @@ export class Reaper extends Actor<ReaperMessage> {
     if (this.options.backend.backend.archive !== undefined) this.watchMemory()
   }
 
-  /** A worker that has just got the task checks even if it is idle, because a full server accepts no new jobs. */
-  private watchMemory(checkedCount: number | null = null): void {
-    const { startedCount, skips } = this.options
+  /** An idle worker checks too, because other processes can fill the server. */
+  private watchMemory(): void {
     const check = (): void => {
-      const count = skips?.('maintain') === true ? null : (startedCount?.() ?? 0)
-      if (count !== null && count !== checkedCount) void this.archiver.runIfNearlyFull()
-      this.watchMemory(count)
+      if (this.options.skips?.('maintain') !== true) void this.archiver.runIfNearlyFull()
+      this.watchMemory()
     }
     this.memoryTimer = this.options.timers.set(check, MEMORY_CHECK_MS, true)
   }

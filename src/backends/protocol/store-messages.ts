@@ -242,6 +242,8 @@ export interface StoreCondition {
   /** The error that a write would get now, for each server that refuses writes. */
   readonly refusals?: readonly { readonly code: ErrorCode; readonly message: string }[]
   readonly space?: readonly StoreSpace[]
+  /** The figure that a Redis host does not report. */
+  readonly hiddenMemory?: 'limit' | 'usage'
   /** The tasks of this client that wait for a row which another session keeps locked. */
   readonly lockedTasks?: readonly string[]
   /** Present until the clock reaches the mark's peak. `jobIds` has one job per queue that was delayed in the future. */

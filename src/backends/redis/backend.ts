@@ -118,7 +118,7 @@ export class RedisBackend implements Backend {
       await servers.close()
       throw withKeyPatterns(error, namespace)
     }
-    const session = new RedisSession(servers, namespace)
+    const session = new RedisSession(servers, namespace, location.maxmemoryBytes)
     const wake = new Wake({ session, clock, timers, random })
     const partitionQueuesOf = (stream: string, mustReread: boolean) =>
       store.streams.partitionQueuesOf(stream, mustReread)

@@ -59,6 +59,8 @@ export class RedisSession {
   constructor(
     readonly servers: RedisServers,
     readonly namespace: string,
+    /** The memory limit of each server, if the user has stated it. */
+    readonly maxmemoryBytes?: number,
   ) {}
 
   /** Returns a view of this session whose scripts on queues follow the request's rule for a full server. */

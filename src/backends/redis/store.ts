@@ -1,6 +1,7 @@
 /** Maps each protocol message to its Redis handler. A handler runs one or a few atomic scripts in the queue's slot. */
 
 import type { Clock, Timers } from '../../core/clock.ts'
+import type { HoldfastError } from '../../core/errors.ts'
 import { type Random, systemRandom } from '../../core/random.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { BackendHandlers } from '../protocol/index.ts'
@@ -108,7 +109,11 @@ export class RedisStore {
     'job.enqueue': (request) => {
       const context = request.whenFull ? { ...this.context, session: this.session.following(request) } : this.context
       const run = () => (request.jobs.some(inheritsSteps) ? enqueueWithSteps : enqueue)(context, request)
-      return request.jobs.some(isEntityMessage) ? this.outbox.beforeEnqueue(request.jobs).then(run) : run()
+      const reply = request.jobs.some(isEntityMessage) ? this.outbox.beforeEnqueue(request.jobs).then(run) : run()
+      return reply.catch(async (error: HoldfastError) => {
+        if (error.code === 'STORE_FULL') await this.archive.pressure.recordRefusal(request)
+        throw error
+      })
     },
     'job.ackAndClaim': async (request) => {
       // After a server change, leases must be renewed before any job is claimed.

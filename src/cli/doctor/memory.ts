@@ -1,6 +1,11 @@
 /** Shows the memory of each queue on Redis, and reports the keys that are too large to move. */
 
-import { type MemoryReport, type QueueMemory, readMemoryReports } from '../../client/memory-reports.ts'
+import {
+  type MemoryReport,
+  type QueueMemory,
+  readHiddenMemory,
+  readMemoryReports,
+} from '../../client/memory-reports.ts'
 import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
 import { describeError } from '../failure.ts'
 import { showBytes, showNumber } from '../output/text.ts'
@@ -8,11 +13,27 @@ import { type Check, note, ok } from './check.ts'
 import { PROBE_QUEUE } from './work.ts'
 
 const QUEUES_SHOWN = 50
+const HIDDEN_ADVICE = {
+  limit: "add your plan's limit to the URL of the workers, such as maxmemory=250mb",
+  usage: "set a retention that fits your plan (keepCompleted), and watch the usage in your host's console",
+} as const
 const LARGE_KEY_ADVICE =
   'do not reshard until the key is smaller: drain the backlog, or archive or purge finished jobs (docs/operations/redis.md#large-keys)'
 
 export async function checkMemory(store: Holdfast, health: Health): Promise<readonly Check[]> {
   if (health.store.name !== 'redis') return []
+  return [...(await checkLimit(store)), ...(await checkQueues(store))]
+}
+
+async function checkLimit(store: Holdfast): Promise<readonly Check[]> {
+  // The other checks report a store that cannot be read.
+  const hidden = await readHiddenMemory(store).catch(() => undefined)
+  if (hidden === undefined) return []
+  const found = 'unknown: the server does not report it, so old jobs are deleted only after it refuses a write'
+  return [note(`memory ${hidden}`, found, HIDDEN_ADVICE[hidden])]
+}
+
+async function checkQueues(store: Holdfast): Promise<readonly Check[]> {
   let reports: readonly MemoryReport[]
   try {
     reports = await readMemoryReports(store)

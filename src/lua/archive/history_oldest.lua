@@ -8,7 +8,7 @@
 --!   newest_count  this many jobs stay: those that were enqueued last, and those that finished last
 --! returns:
 --!   scanned  the number of jobs scanned, which is 0 at the end
---!   jobs     per job: its id, its expiry and its definition without the input
+--!   jobs     per job: its id, its expiry, its definition without the input, and 1 if it is a parent or else 0
 --! flags: no-writes
 
 local bulk = require('lib/bulk')
@@ -28,7 +28,6 @@ local function may_delete(id, expiry)
     and tonumber(sequence) < tonumber(newest_sequence)
     and tonumber(RunRecord.updated(redis.call('HGET', Key.runs, id) or '') or '') == expiry - retention_ms
     and not redis.call('ZSCORE', Key.output_expiry, id)
-    and redis.call('HEXISTS', Key.parents, id) == 0
 end
 
 local jobs, scanned, bytes = {}, 0, 0
@@ -36,7 +35,7 @@ for id, expiry in bulk.each_pair(redis.call('ZRANGE', Key.job_expiry, offset, of
   if tonumber(expiry) >= tonumber(newest_expiry) or bytes > BYTES_MAX then break end
   local definition = may_delete(id, expiry) and redis.call('HGET', Key.definitions, id) or ''
   local head = Definition.without_payload(definition)
-  if head then jobs[#jobs + 1] = { id, expiry, head } end
+  if head then jobs[#jobs + 1] = { id, expiry, head, redis.call('HEXISTS', Key.parents, id) } end
   scanned, bytes = scanned + 1, bytes + #definition
 end
 return { scanned, jobs }

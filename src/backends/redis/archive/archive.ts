@@ -21,27 +21,29 @@ import type { QueueRegistry } from '../queue-registry.ts'
 import { optionalNumber, optionalText } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 import { emptyTrash, listBuckets, type QueueContext } from './buckets.ts'
-import { queuesOfFullServers, shortenHistory, USED_SHARE, usedShare } from './full-server.ts'
+import { shortenHistory } from './full-server.ts'
+import { MemoryPressure, memoryOf, REUSE_MS_PER_QUEUE, USED_SHARE } from './memory-pressure.ts'
 import { restoreBucket } from './move.ts'
 import { archiveQueue, FINISHED_SETS, HISTORY_BYTES_MIN, measureHistory } from './queue-archiver.ts'
 
 type LargeHistories = NonNullable<StoreCondition['largeHistories']>
 
-/** Every process may answer health probes, so each measures at most one queue per second on average. */
-const REUSE_MS_PER_QUEUE = 1_000
 const SHORTENING_REPORTED_MS = 86_400_000
 /** An earlier release cannot connect once the archive is on. This is how long its last process is assumed to live. */
 const EARLIER_CLIENTS_MS = 30 * 86_400_000
 const RESTORE_TRIES_MAX = 100
 
 export class RedisArchive implements Archive {
+  readonly pressure: MemoryPressure
   private measured: { readonly at: number; readonly histories: Promise<LargeHistories> } | null = null
 
   constructor(
     private readonly session: RedisSession,
     private readonly registry: QueueRegistry,
     private readonly random: Random,
-  ) {}
+  ) {
+    this.pressure = new MemoryPressure(session)
+  }
 
   async status(): Promise<ArchiveStatus> {
     let bytes = 0
@@ -78,19 +80,16 @@ export class RedisArchive implements Archive {
 
   async isNearlyFull(): Promise<boolean> {
     // A single server has all queues, so any name stands for them.
-    const queues = this.session.servers.facts().isCluster ? await this.registry.listAvailable() : ['default']
-    return (await queuesOfFullServers(this.session, queues)).length > 0 && (await this.state()) === 'on'
+    if (!this.session.servers.facts().isCluster && !(await this.pressure.mayBeFull('default'))) return false
+    if ((await this.state()) !== 'on') return false
+    return (await this.pressure.queuesOfFullServers(await this.registry.listAvailable())).length > 0
   }
 
   async shortenHistory(rule: DeletionRule, isActive: () => boolean): Promise<ShortenedHistory | null> {
-    const { session, confirmOn } = this
-    const total = { deleted: 0, reachMs: Number.POSITIVE_INFINITY }
+    const { session, pressure, confirmOn } = this
     if ((await this.state()) !== 'on') return null
-    for (const queues of await queuesOfFullServers(session, await this.registry.listAvailable())) {
-      const { deleted, reachMs } = await shortenHistory({ session, rule, isActive, confirmOn }, queues)
-      total.deleted += deleted
-      total.reachMs = Math.min(total.reachMs, reachMs)
-    }
+    const queues = await pressure.queuesOfFullServers(await this.registry.listAvailable())
+    const total = await shortenHistory({ session, pressure, rule, isActive, confirmOn }, queues)
     if (total.deleted === 0) return null
     await this.set(shortenedHistoryKey(session.namespace), `${await serverTimeMs(session)} ${total.reachMs}`)
     return total
@@ -153,7 +152,7 @@ export class RedisArchive implements Archive {
       tries = bucket === previous ? tries + 1 : 0
       if (tries > RESTORE_TRIES_MAX) throw damagedBucket(context, bucket)
       await this.rejectIfOn()
-      if ((await usedShare(context)) > USED_SHARE.high) throw tooFullToRestore(context.queue)
+      if (((await memoryOf(context)).usedShare ?? 0) > USED_SHARE.high) throw tooFullToRestore(context.queue)
       restoredCount += await restoreBucket(context, bucket)
       previous = bucket
     }

@@ -21,13 +21,29 @@ export interface ClientOptions {
    * settings.
    */
   readonly durability?: HostDurability | Unset
+  /**
+   * The memory limit of each primary, such as `'250mb'` or `'2.5gb'`, for a host that reports none. Default: the
+   * server's `maxmemory`.
+   */
+  readonly maxmemory?: string | Unset
 }
 
-const OPTIONS = new Set(['waitReplicas', 'allowEviction', 'durability'])
+const OPTIONS = new Set(['waitReplicas', 'allowEviction', 'durability', 'maxmemory'])
 
-export interface ClientSettings extends ClientOptions {
+export interface ClientSettings extends Omit<ClientOptions, 'maxmemory'> {
+  readonly maxmemoryBytes?: number
   readonly waitReplicas: number
   readonly allowEviction: boolean
+}
+
+export const MAXMEMORY_FORMAT = 'a size of at least 1mb with the unit mb or gb, such as 250mb'
+
+/** Returns null if the text is invalid. The unit is required, because a limit that is too low deletes the history. */
+export function parseMaxmemory(text: unknown): Pick<ClientSettings, 'maxmemoryBytes'> | null {
+  if (text === undefined) return {}
+  const [, amount, unit] = (typeof text === 'string' && /^(\d{1,7}(?:\.\d+)?)(mb|gb)$/.exec(text.toLowerCase())) || []
+  const megabytes = Number(amount) * (unit === 'gb' ? 1_024 : 1)
+  return megabytes >= 1 ? { maxmemoryBytes: Math.round(megabytes * 2 ** 20) } : null
 }
 
 /** Throws INVALID_ARGUMENT naming the option. */
@@ -39,8 +55,10 @@ export function parseClientOptions(options: ClientOptions = {}): ClientSettings 
   if (!Number.isInteger(waitReplicas) || waitReplicas < 0 || waitReplicas > REPLICAS_MAX)
     throw invalidArgument('waitReplicas', `expected 0 to ${REPLICAS_MAX}`)
   if (typeof allowEviction !== 'boolean') throw invalidArgument('allowEviction', 'expected true or false')
-  if (durability === undefined) return { waitReplicas, allowEviction }
+  const limit = parseMaxmemory(options.maxmemory)
+  if (limit === null) throw invalidArgument('maxmemory', `expected ${MAXMEMORY_FORMAT}`)
+  if (durability === undefined) return { waitReplicas, allowEviction, ...limit }
   if (!HOST_DURABILITIES.includes(durability))
     throw invalidArgument('durability', `expected one of ${HOST_DURABILITIES.join(', ')}`)
-  return { waitReplicas, allowEviction, durability }
+  return { waitReplicas, allowEviction, durability, ...limit }
 }

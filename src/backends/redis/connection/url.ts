@@ -3,7 +3,13 @@
  * INVALID_URL. The message never repeats the URL, because it may contain a password.
  */
 import { decodeUrlPart, refuseUrl, splitUrl } from '../../shared/url-parts.ts'
-import { HOST_DURABILITIES, type HostDurability, REPLICAS_MAX } from './client-options.ts'
+import {
+  HOST_DURABILITIES,
+  type HostDurability,
+  MAXMEMORY_FORMAT,
+  parseMaxmemory,
+  REPLICAS_MAX,
+} from './client-options.ts'
 import type { Endpoint, RedisLocation, Topology } from './location.ts'
 
 const SERVER_PORT = 6379
@@ -90,14 +96,22 @@ function readDatabase(text: string, topology: Topology): number {
   return database
 }
 
-interface Parameters extends Pick<RedisLocation, 'caFile' | 'waitReplicas' | 'allowEviction' | 'durability'> {
+interface Parameters
+  extends Pick<RedisLocation, 'caFile' | 'waitReplicas' | 'allowEviction' | 'durability' | 'maxmemoryBytes'> {
   readonly servername: string | undefined
   readonly family: number | undefined
 }
 
 function readQuery(query: string, isTls: boolean): Parameters {
   const parameters = new URLSearchParams(query)
-  const validNames = ['waitReplicas', 'allowEviction', 'durability', 'family', ...(isTls ? ['ca', 'servername'] : [])]
+  const validNames = [
+    'waitReplicas',
+    'allowEviction',
+    'durability',
+    'family',
+    ...(isTls ? ['ca', 'servername'] : []),
+    'maxmemory',
+  ]
   for (const name of parameters.keys()) {
     // Text that does not look like a parameter may be part of a password, so the error must not quote it.
     if (!validNames.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
@@ -115,7 +129,10 @@ function readQuery(query: string, isTls: boolean): Parameters {
     throw refuseUrl(`durability must be one of ${HOST_DURABILITIES.join(', ')}`)
   const family = parameters.get('family')
   if (family !== null && !/^[046]$/.test(family)) throw refuseUrl('family must be 4, 6, or 0 for either')
+  const limit = parseMaxmemory(parameters.get('maxmemory') ?? undefined)
+  if (limit === null) throw refuseUrl(`maxmemory must be ${MAXMEMORY_FORMAT}`)
   return {
+    ...limit,
     caFile: nonEmptyParameter(parameters, 'ca', 'the path of a file'),
     waitReplicas: Number(replicas),
     allowEviction: eviction === 'true',

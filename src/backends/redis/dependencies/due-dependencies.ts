@@ -93,7 +93,7 @@ async function markNotified(session: RedisSession, notified: Request<'dependency
 const FORGET_MAX = 1000
 
 /** Lets retention remove these parents. A parent with more children than its count has a new child, and is skipped. */
-async function unregisterChildren(
+export async function unregisterChildren(
   session: RedisSession,
   parents: readonly JobId[],
   counts: readonly number[] = [],

@@ -1,23 +1,18 @@
 /** Reads the condition of the servers that hold a namespace: refused writes, free memory and expired leases. */
 
-import type { HoldfastError } from '../../../core/errors.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
-import type { StoreCondition, StoreSpace } from '../../protocol/index.ts'
+import type { StoreCondition } from '../../protocol/index.ts'
 import type { RedisArchive } from '../archive/archive.ts'
 import { nonEmptyQueues } from '../jobs/lease.ts'
 import { registryKey } from '../key.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { listOf, optionalNumber, textOf } from '../reply.ts'
+import { listOf, optionalNumber } from '../reply.ts'
 import type { RedisSession } from '../session.ts'
 import { readFutureTimes } from './clock.ts'
+import { checkWrite, readServerMemory } from './server-memory.ts'
 
 /** The cost grows with the number of queues, so a namespace with many of them reuses a result. */
 const REUSE = { aboveQueues: 100, forMs: 10_000 } as const
-/**
- * This script writes nothing, but its first line lacks that flag. Redis therefore rejects it with the same error as an
- * enqueue: OOM, MISCONF, READONLY or NOREPLICAS.
- */
-const WRITE_CHECK = '#!lua\nreturn 1'
 
 export class Inspector {
   private last: { readonly at: number; readonly condition: Promise<StoreCondition> } | null = null
@@ -57,28 +52,21 @@ async function inspectNodes(session: RedisSession, queues: readonly string[]): P
   return {
     refusals: nodes.flatMap(({ refusals = [] }) => refusals),
     space: nodes.flatMap(({ space = [] }) => space),
+    ...nodes.find(({ hiddenMemory }) => hiddenMemory !== undefined),
   }
 }
 
-async function inspectNode({ servers }: RedisSession, key: string, node?: string): Promise<StoreCondition> {
-  if (servers.isDown?.(key))
+async function inspectNode(session: RedisSession, key: string, node?: string): Promise<StoreCondition> {
+  if (session.servers.isDown?.(key))
     return { refusals: [{ code: 'STORE_UNAVAILABLE', message: `Redis at ${node} is down, so its queues are waiting` }] }
-  try {
-    await servers.command('EVAL', key, [WRITE_CHECK, 1, key])
-  } catch (error) {
-    const { code, message } = error as HoldfastError
-    return { refusals: [{ code, message }] }
-  }
-  return { space: readSpace(textOf(await servers.command('INFO', key, ['memory'])), node) }
-}
-
-function readSpace(info: string, node: string | undefined): readonly StoreSpace[] {
-  const field = (name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1] ?? 0)
-  const totalBytes = field('maxmemory')
+  const refusal = await checkWrite(session, key)
+  if (refusal !== null) return { refusals: [{ code: refusal.code, message: refusal.message }] }
+  const { usedBytes, limitBytes: totalBytes, policy } = await readServerMemory(session, key)
+  if (usedBytes === null || totalBytes === null) return { hiddenMemory: usedBytes === null ? 'usage' : 'limit' }
   // A server that evicts a cache's keys is normally close to its limit.
-  if (totalBytes === 0 || !info.includes('maxmemory_policy:noeviction')) return []
-  const freeBytes = Math.max(0, totalBytes - field('used_memory') + field('mem_not_counted_for_evict'))
-  return [{ name: node === undefined ? 'Redis' : `Redis at ${node}`, resource: 'memory', freeBytes, totalBytes }]
+  if (totalBytes === Infinity || policy !== 'noeviction') return {}
+  const name = node === undefined ? 'Redis' : `Redis at ${node}`
+  return { space: [{ name, resource: 'memory', freeBytes: Math.max(0, totalBytes - usedBytes), totalBytes }] }
 }
 
 async function readExpiredLeases(session: RedisSession, queues: readonly string[], nowMs: number) {

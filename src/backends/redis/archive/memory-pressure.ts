@@ -1,0 +1,130 @@
+/** Decides when a server is full: it refuses a write for memory, or it is above 90% of its limit and cannot evict. */
+import { Key } from '../../../lua/key-map/keys.ts'
+import type { Request } from '../../protocol/index.ts'
+import { refusedBytesKey } from '../key.ts'
+import { checkWrite, readServerMemory, type ServerMemory } from '../maintenance/server-memory.ts'
+import { numberOf, optionalNumber } from '../reply.ts'
+import { type RedisSession, serverTimeMs } from '../session.ts'
+import type { QueueContext } from './buckets.ts'
+import { measureHistory } from './queue-archiver.ts'
+
+/** Deletion starts above the first share of the limit, and ends below the second. */
+export const USED_SHARE = { high: 0.9, low: 0.8 } as const
+/** Limits each process to measuring one queue per second on average. */
+export const REUSE_MS_PER_QUEUE = 1_000
+/** The approximate memory of a job without its values. */
+const RECORD_BYTES = 600
+/** Allows for the buffers of the producer's connection, which may have closed since. */
+const CONNECTION_BYTES = 128 * 1024
+/** One oversized request must not cost the whole history. */
+const REFUSED_BYTES_MAX = 4 * 2 ** 20
+
+type ServerQueues = readonly [string, ...string[]]
+
+/** `allkeys-*` does not count, because such a server would make room by evicting jobs. */
+const evictsCache = ({ policy }: ServerMemory): boolean => policy.startsWith('volatile-')
+/** Null if the usage does not show how much room is left. A cache takes all the memory that is free. */
+const firmShare = (memory: ServerMemory): number | null => (evictsCache(memory) ? null : memory.usedShare)
+
+export const memoryOf = ({ session, queue }: QueueContext): Promise<ServerMemory> =>
+  readServerMemory(session, session.keys(queue).key(Key.meta))
+
+export async function countCompleted({ session, queue }: QueueContext): Promise<number> {
+  const key = session.keys(queue).key(Key.completed)
+  return numberOf(await session.servers.command('ZCARD', key, [key]))
+}
+
+export class MemoryPressure {
+  /** By the first queue of a server: the server's time at which its history was last found to be small. */
+  private readonly smallHistoryAt = new Map<string, number>()
+
+  constructor(private readonly session: RedisSession) {}
+
+  async queuesOfFullServers(queues: readonly string[]): Promise<readonly string[]> {
+    const { session } = this
+    const queuesByNode = new Map<string | undefined, [string, ...string[]]>()
+    for (const queue of queues) {
+      const node = session.servers.nodeOf?.(session.keys(queue).key(Key.meta))
+      if (queuesByNode.get(node)?.push(queue) === undefined) queuesByNode.set(node, [queue])
+    }
+    const groups = [...queuesByNode.values()]
+    const refusedBytes = await this.refusedBytes()
+    const isFull = await Promise.all(groups.map((group) => this.isFull(group, refusedBytes)))
+    if (refusedBytes > 0 && !isFull.includes(true)) await this.setRefusedBytes('')
+    return groups.filter((_group, index) => isFull[index]).flat()
+  }
+
+  /** False if one command shows that the queue's server is not full, as it does on most servers. */
+  async mayBeFull(queue: string): Promise<boolean> {
+    const { session } = this
+    const { usedShare } = await memoryOf({ session, queue })
+    return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
+  }
+
+  /** If the usage does not show when to stop, `keptShare` does: the share of the completed jobs that remains. */
+  async needsMoreRoom(queue: string, keptShare: number): Promise<boolean> {
+    const share = firmShare(await memoryOf({ session: this.session, queue })) ?? keptShare
+    return share >= USED_SHARE.low || this.refuses(queue, await this.refusedBytes())
+  }
+
+  /**
+   * A request counts as used memory, so a server can refuse every enqueue and still accept an empty write check. The
+   * producer therefore leaves the size for the next check. Never rejects.
+   */
+  async recordRefusal({ jobs }: Request<'job.enqueue'>): Promise<void> {
+    const bytes = jobs.reduce((sum, { payload }) => sum + (payload?.length ?? 0) + RECORD_BYTES, 0)
+    try {
+      const share = firmShare(await memoryOf({ session: this.session, queue: jobs[0]?.queue ?? 'default' }))
+      // Redis holds a request twice: in its input buffer, and as arguments. Its allocator adds up to a quarter.
+      if (share === null) await this.setRefusedBytes(Math.ceil(2.5 * bytes) + CONNECTION_BYTES)
+    } catch {
+      // The next refusal tries again.
+    }
+  }
+
+  private async isFull(queues: ServerQueues, refusedBytes: number): Promise<boolean> {
+    const [queue] = queues
+    const memory = await memoryOf({ session: this.session, queue })
+    const isHigh = (memory.usedShare ?? 0) > USED_SHARE.high
+    return (isHigh && !(await this.canEvict(memory, queues))) || this.refuses(queue, refusedBytes)
+  }
+
+  /**
+   * Redis does not report how much it could evict. A server that holds mostly history may have no cache at all. It would
+   * evict Holdfast's heartbeats and limits, and then refuse enqueues.
+   */
+  private async canEvict(memory: ServerMemory, queues: ServerQueues): Promise<boolean> {
+    if (!evictsCache(memory)) return false
+    const { session } = this
+    const nowMs = await serverTimeMs(session)
+    const measuredAgoMs = Math.abs(nowMs - (this.smallHistoryAt.get(queues[0]) ?? 0))
+    if (measuredAgoMs < (queues.length - 1) * REUSE_MS_PER_QUEUE) return true
+    let bytes = 0
+    for (const queue of queues) bytes += await historyBytes({ session, queue })
+    const isSmall = bytes < (memory.limitBytes ?? Infinity) / 2
+    if (isSmall) this.smallHistoryAt.set(queues[0], nowMs)
+    return isSmall
+  }
+
+  private async refuses(queue: string, bytes: number): Promise<boolean> {
+    return (await checkWrite(this.session, this.session.keys(queue).key(Key.meta), bytes))?.code === 'STORE_FULL'
+  }
+
+  private async refusedBytes(): Promise<number> {
+    const key = refusedBytesKey(this.session.namespace)
+    return Math.min(REFUSED_BYTES_MAX, optionalNumber(await this.session.servers.command('GET', key, [key])) ?? 0)
+  }
+
+  private async setRefusedBytes(bytes: number | ''): Promise<void> {
+    const { servers, scripts, namespace } = this.session
+    await servers.run(scripts.archive_setting, [refusedBytesKey(namespace)], ['', bytes])
+  }
+}
+
+async function historyBytes(context: QueueContext): Promise<number> {
+  const count = await countCompleted(context)
+  if (count === 0) return 0
+  // Once a queue has an archive, nearly all of its values are there.
+  const { archiveBytes, estimatedBytes } = await measureHistory(context)
+  return count * RECORD_BYTES + (archiveBytes || estimatedBytes)
+}
