@@ -1,6 +1,6 @@
 /** Tests notifications between processes: delivery, detecting a LISTEN that receives nothing, and reconnecting. */
 import { Client, Pool } from 'pg'
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import type { HintSubscription } from '#dist/src/backends/backend.js'
 import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { type OpenOptions, wiringOf } from '#dist/src/backends/postgres/connection/connect.js'
@@ -106,6 +106,22 @@ describe('a process', () => {
     expect((await server.query(LISTENING)).length).toBe(1)
     await wake.close()
     await untilNoListener()
+  })
+
+  it.runIf(process.platform === 'linux').each([
+    ['', '30000'],
+    ['-c tcp_user_timeout=90s', '90000'],
+  ])("limits how long its LISTEN session may block, with the options '%s'", async (options, setting) => {
+    const client = new Client({ connectionString: server.url, options })
+    const listener = new Listener({
+      ...{ server: 'test', channel: 'frozen', wiring: wiringOf(optionsOf({}, [])) },
+      ...{ makeClient: () => client, onHint: () => {}, onCancelled: () => {} },
+      sendProbe: (payload) => server.query(`NOTIFY frozen, '${payload}'`),
+    })
+    onTestFinished(() => listener.close())
+    listener.start()
+    await eventually(() => listener.isReliable, 'a reliable listener')
+    expect((await client.query('SHOW tcp_user_timeout')).rows).toEqual([{ tcp_user_timeout: setting }])
   })
 
   it('merges notifications for many jobs', async () => {

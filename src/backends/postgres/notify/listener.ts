@@ -22,6 +22,13 @@ const HEALTH_CHECK_EVERY_MS = 10_000
 /** A connection that lasts this long resets the backoff. */
 const STABLE_CONNECTION_MS = 1000
 
+/**
+ * A session whose client is frozen blocks once its socket is full, and then holds back vacuum in the whole database.
+ * This timeout makes the server end such a session. A timeout that the operator has set is left unchanged.
+ */
+const SET_SEND_TIMEOUT = `SELECT set_config(name, '30s', false) FROM pg_catalog.pg_settings
+WHERE name = 'tcp_user_timeout' AND setting = '0' AND EXISTS (SELECT FROM pg_listening_channels())`
+
 /** The subset of the driver's client that the listener uses. */
 export interface ListeningClient {
   connect(): Promise<unknown>
@@ -135,6 +142,12 @@ export class Listener {
         this.warnOfMissedProbe()
         return 'probeMissed'
       }
+      // Only the probe proves that no pooler shares this session. A server that refuses the setting can still notify.
+      await this.withTimeout(
+        client.query(SET_SEND_TIMEOUT).catch(() => {}),
+        wiring.limits.answerMs,
+      )
+      if (this.isClosed) return 'lost'
       this.isReceiving = true
       resetWarning(this, 'LISTEN')
       await this.monitorConnection(client, connectionEnded)
