@@ -112,6 +112,8 @@ export interface RetentionCounts {
   readonly all: StateCounts
   /** Overrides for individual queues. */
   readonly queues: Readonly<Record<string, StateCounts>>
+  /** The only job types that may be deleted, by queue. Jobs of other types still count. Default: every type. */
+  readonly types?: Readonly<Record<string, readonly string[]>>
 }
 
 /** A partial update of a queue's policy. Omitted fields are unchanged. */

@@ -6,6 +6,7 @@ import type { HookTargets } from '../../core/hooks.ts'
 import type { JobRetention, TerminalState } from '../../core/job.ts'
 import type { SeriesNumbers } from '../../core/series.ts'
 import type { WorkerUsage } from '../../core/worker-usage.ts'
+import type { RetentionCounts } from './store-messages.ts'
 
 /** The part of an entity definition that the dashboard and the CLI need to send a message. */
 export interface PublishedEntity {
@@ -89,6 +90,8 @@ export interface Heartbeat extends WorkerUsage {
   readonly definitions?: readonly PublishedDefinition[]
   /** The worker's retention: first the general ages, then the overrides. Older releases do not report it. */
   readonly retentionMs?: readonly PublishedAges[]
+  /** The worker's retention counts. Absent if it has none, or if its release does not report them. */
+  readonly retentionCounts?: RetentionCounts
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
 }

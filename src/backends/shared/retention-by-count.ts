@@ -5,8 +5,8 @@
  */
 
 import { TERMINAL_STATES, type TerminalState } from '../../core/job.ts'
-import type { FinishedPage, StateCounts } from '../protocol/index.ts'
-import { finishOrder } from './retention.ts'
+import type { FinishedPage } from '../protocol/index.ts'
+import { finishOrder, type QueueCounts } from './retention.ts'
 
 export interface CountRule {
   readonly queue: string
@@ -32,8 +32,8 @@ export interface CountedJobs<Call, Result> {
   /** Returns the `seq` of the job that has exactly `count` jobs after it, or null if the count is not exceeded. */
   boundary(rule: CountRule): Generator<Call, number | null, Result>
   page(rule: CountRule, after: number | null): Generator<Call, FinishedPage, Result>
-  /** Deletes up to `limit` jobs. `after` is where to continue, or null at the end. */
-  remove(rule: CountRule, surplus: Surplus, limit: number): Generator<Call, Removed, Result>
+  /** Deletes up to `limit` jobs, by default of any type. `after` is where to continue, or null at the end. */
+  remove(rule: CountRule, surplus: Surplus, limit: number, types?: readonly string[]): Generator<Call, Removed, Result>
 }
 
 export interface Removed {
@@ -100,7 +100,7 @@ export class RetentionByCount<Call, Result> {
   /** Deletes up to `limit` surplus jobs of a queue. */
   *run(
     queue: string,
-    counts: StateCounts | null,
+    counts: QueueCounts | null,
     limit: number,
   ): Generator<Call, { readonly removed: number; readonly more: boolean }, Result> {
     const saved = this.#progress
@@ -108,7 +108,7 @@ export class RetentionByCount<Call, Result> {
     let more = false
     for (const state of TERMINAL_STATES) {
       const count = counts?.[state] ?? null
-      if (count === null || removed >= limit) continue
+      if (count === null || counts?.types?.length === 0 || removed >= limit) continue
       const rule = { queue, state, count }
       const key = JSON.stringify(rule)
       let progress = saved.get(key)
@@ -118,7 +118,7 @@ export class RetentionByCount<Call, Result> {
       for (let reads = 0; progress !== null && reads < READS_PER_CALL && removed < limit; reads += 1) {
         if (progress instanceof SurplusScan) progress = yield* this.#advance(rule, progress)
         else {
-          const batch: Removed = yield* this.jobs.remove(rule, progress, limit - removed)
+          const batch: Removed = yield* this.jobs.remove(rule, progress, limit - removed, counts?.types)
           removed += batch.removed
           progress = batch.after === null ? null : { ...progress, after: batch.after }
         }

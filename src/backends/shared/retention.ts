@@ -13,10 +13,17 @@ export function deadRetentionIn(
   return deadRetentionMsByQueue[queue] ?? null
 }
 
+export interface QueueCounts extends StateCounts {
+  /** The only job types that may be deleted. Default: every type. */
+  readonly types?: readonly string[] | undefined
+}
+
 /** Returns the queue's maximum job count for each terminal state, or null if there is no limit. */
-export function countsIn(counts: RetentionCounts | undefined, queue: string): StateCounts | null {
+export function countsIn(counts: RetentionCounts | undefined, queue: string): QueueCounts | null {
   if (counts === undefined) return null
-  return Object.hasOwn(counts.queues, queue) ? (counts.queues[queue] ?? null) : counts.all
+  const { all, queues, types = {} } = counts
+  const limits = Object.hasOwn(queues, queue) ? (queues[queue] ?? null) : all
+  return limits !== null && Object.hasOwn(types, queue) ? { ...limits, types: types[queue] } : limits
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer version, are skipped. */
 import type { HandlerUsage, PoolUsage, ResourceUsage, WorkerUsage } from '../../core/worker-usage.ts'
-import type { BlobError, Heartbeat, StoredWorker } from '../protocol/index.ts'
+import type { BlobError, Heartbeat, RetentionCounts, StoredWorker } from '../protocol/index.ts'
 
 /** Queues used to be called lanes. The stored fields keep those names, so that older versions can read them. */
 const STORED_NAME = { queues: 'lanes', moreQueues: 'moreLanes' } as const
@@ -22,6 +22,9 @@ const parseQueueType = (entry: Readonly<Record<string, unknown>> | null): NonNul
 type Fields = Readonly<Record<string, unknown>>
 
 const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null
+
+const isCounts = (value: unknown): value is RetentionCounts =>
+  isFields(value) && isFields(value.all) && isFields(value.queues)
 
 /** Returns the finite numbers among these fields. */
 const numbersIn = (fields: Fields, names: readonly string[]): Readonly<Record<string, number>> =>
@@ -108,6 +111,7 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
       ...(Array.isArray(info.unreadableTypes) ? { unreadableTypes: stringsOrEmpty(info.unreadableTypes) } : {}),
       ...(Array.isArray(info.blobErrors) && { blobErrors: info.blobErrors.filter(isFields).flatMap(parseBlobError) }),
       ...(Array.isArray(info.retentionMs) && { retentionMs: info.retentionMs.filter((each) => each !== null) }),
+      ...(isCounts(info.retentionCounts) && { retentionCounts: info.retentionCounts }),
       ...parseUsage(info),
       heartbeatAgoMs: Math.max(0, heartbeatAgoMs),
     },

@@ -10,6 +10,8 @@
 --!   cutoff_sequence  its sequence number
 --!   set_back_ms      a finish time that is further in the future counts as 0
 --!   limit            the most jobs to remove
+--! args per type:
+--!   job_type  a type that may be removed. If none is given, every type may be removed
 --! returns:
 --!   removed     the number of jobs removed
 --!   next_after  the `after` of the next batch, or empty at the end
@@ -27,6 +29,17 @@ local PAGE_SIZE = 250
 local function is_surplus(finished_at, sequence)
   local at = finished_at > clock.now + set_back_ms and 0 or finished_at
   return at < tonumber(cutoff_at) or (at == tonumber(cutoff_at) and sequence <= tonumber(cutoff_sequence))
+end
+
+local removable_types = {}
+for arg_index = args_read + 1, #ARGV do
+  removable_types[ARGV[arg_index]] = true
+end
+
+local function has_removable_type(id)
+  if #ARGV == args_read then return true end
+  local definition = redis.call('HGET', Key.definitions, id) or ''
+  return removable_types[Definition.job_type(definition) or '']
 end
 
 -- A parent (a job that others depend on) must stay until its children have finished, so it is pinned: marked for later
@@ -47,6 +60,7 @@ local removed_ids, next_after = {}, sequences[PAGE_SIZE]
 for index, id in ipairs(ids) do
   if
     is_surplus(times[index], sequences[index])
+    and has_removable_type(id)
     and not (may_hold and require('sequences/hold_sequence').is_holding(id))
     and not pin_if_parent(id)
   then

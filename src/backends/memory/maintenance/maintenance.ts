@@ -169,10 +169,12 @@ function findExcessJobs(rows: Iterable<JobRow>, counts: RetentionCounts, now: nu
   const groups = groupBy(finished, ({ state, definition }) => `${state}\n${definition.queue}`)
   return [...groups.values()].flatMap((group) => {
     const [{ state, definition }] = group
-    const maxJobs = countsIn(counts, definition.queue)?.[state as TerminalState] ?? null
+    const limits = countsIn(counts, definition.queue)
+    const maxJobs = limits?.[state as TerminalState] ?? null
     if (maxJobs === null) return []
     return group
       .toSorted((a, b) => finishOrder(a.updatedAt, now) - finishOrder(b.updatedAt, now) || a.sequence - b.sequence)
       .slice(0, Math.max(0, group.length - maxJobs))
+      .filter((row) => limits?.types?.includes(row.definition.type) ?? true)
   })
 }

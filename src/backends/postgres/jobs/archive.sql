@@ -279,16 +279,18 @@ LEFT JOIN LATERAL (
 ) AS parent ON true
 ORDER BY archived.seq
 
--- fragment: finished_by_cutoff(table)
--- Whether a job is no later in finish order than the cutoff. `finishOrder` explains the rule for future times.
+-- fragment: is_surplus(table)
+-- Whether a job is no later in finish order than the cutoff, and has a type that the count may delete. `finishOrder`
+-- explains the rule for future times.
 (CASE WHEN {table}.finished_at > @now_ms + :set_back_ms THEN 0 ELSE {table}.finished_at END, {table}.seq)
   <= (:cutoff_at, :cutoff_seq)
+  AND (:types IS NULL OR {table}.type IN (SELECT json_array_elements_text(:types::json)))
 
 -- name: archive_trim
 -- Deletes the archived jobs that are over the retention count, with `after` < `seq` <= `last`. Concurrent runs are
 -- safe, because each deletes only jobs that finished before all retained ones.
 --! args: queue text, state text, last bigint, limit bigint, after bigint
---! args: cutoff_at bigint, cutoff_seq bigint, set_back_ms bigint
+--! args: cutoff_at bigint, cutoff_seq bigint, set_back_ms bigint, types text
 -- A pinned parent is a job that is retained because other jobs depend on it. Step 1 only marks those as expired, and
 -- makes their next retention check due.
 WITH expired_parents AS (
@@ -300,7 +302,7 @@ WITH expired_parents AS (
     FROM holdfast.parent AS pinned
     WHERE @has_queue_and_state(pinned)
       AND pinned.seq <= :last
-      AND (SELECT @finished_by_cutoff(archive) FROM holdfast.archive AS archive WHERE @archive_by_id(pinned) LIMIT 1)
+      AND (SELECT @is_surplus(archive) FROM holdfast.archive AS archive WHERE @archive_by_id(pinned) LIMIT 1)
       AND @holds_no_sequence(pinned.id)
       AND (pinned.keep_until IS NULL OR pinned.keep_until > clock.now)
     ORDER BY pinned.seq
@@ -315,7 +317,7 @@ picked AS MATERIALIZED (
   WHERE @has_queue_and_state(surplus)
     AND surplus.seq > :after
     AND surplus.seq <= :last
-    AND @finished_by_cutoff(surplus)
+    AND @is_surplus(surplus)
     AND @holds_no_sequence(surplus.id)
     AND @has_no_row(parent, seq, @has_queue_and_state(parent) AND parent.seq = surplus.seq)
   ORDER BY surplus.seq

@@ -49,8 +49,8 @@ export const createTrim = (session: RedisSession): Trim =>
       return optionalNumber(listOf(reply)[1])
     },
     page: (rule, after) => resultOf(readFinished(session, { ...rule, after })),
-    *remove({ queue, state }, { after, last, cutoff }, limit) {
-      const args = [state, after, last, cutoff.at, cutoff.seq, SET_BACK_MS, Math.min(limit, BATCH.acks)]
+    *remove({ queue, state }, { after, last, cutoff }, limit, types = []) {
+      const args = [state, after, last, cutoff.at, cutoff.seq, SET_BACK_MS, Math.min(limit, BATCH.acks), ...types]
       const [removed, next] = listOf(yield* resultOf(session.runFinishing('queue_trim', queue, args)))
       return { removed: numberOf(removed), after: optionalNumber(next) }
     },

@@ -40,9 +40,10 @@ export const createTrim = (): Trim =>
       return (yield* read<{ seq: number }>('archive_surplus', [{ ...rule }]))[0]?.seq ?? null
     },
     page: (rule, after) => readFinished({ ...rule, after }),
-    *remove(rule, { after, last, cutoff }, limit) {
+    *remove(rule, { after, last, cutoff }, limit, types) {
       const surplus = { after, last, cutoff_at: cutoff.at, cutoff_seq: cutoff.seq, set_back_ms: SET_BACK_MS }
-      const plan = () => read<{ seq: number }>('archive_trim', [{ ...rule, ...surplus, limit }])
+      const query = { ...rule, ...surplus, limit, types: types === undefined ? null : JSON.stringify(types) }
+      const plan = () => read<{ seq: number }>('archive_trim', [query])
       const deleted = (yield* unlessLocked('apply retention', plan, JSON.stringify(rule))) ?? []
       const lastDeleted = deleted.reduce((latest, { seq }) => Math.max(latest, seq), after)
       return { removed: deleted.length, after: deleted.length < limit ? null : lastDeleted }

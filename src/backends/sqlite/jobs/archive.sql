@@ -165,10 +165,12 @@ WHERE archived.namespace_id = :ns AND archived.queue = :queue AND archived.state
 ORDER BY archived.seq
 LIMIT :limit
 
--- fragment: finished_by_cutoff(table)
--- Whether a job is no later in finish order than the cutoff. `finishOrder` explains the rule for future times.
+-- fragment: is_surplus(table)
+-- Whether a job is no later in finish order than the cutoff, and has a type that the count may delete. `finishOrder`
+-- explains the rule for future times.
 (CASE WHEN {table}.finished_at > :now + :set_back_ms THEN 0 ELSE {table}.finished_at END, {table}.seq)
   <= (:cutoff_at, :cutoff_seq)
+  AND (:types IS NULL OR {table}.type IN (SELECT value FROM json_each(:types)))
 
 -- fragment: surplus_jobs(limit)
 -- Selects the surplus jobs of a queue and state up to sequence number `last`, except pinned parents and the dead
@@ -188,7 +190,7 @@ WHERE namespace_id = :ns
   )
   AND seq > :after
   AND seq <= :last
-  AND @finished_by_cutoff(holdfast_archive)
+  AND @is_surplus(holdfast_archive)
   AND @holds_no_sequence(holdfast_archive.id)
 ORDER BY seq
 LIMIT {limit}
@@ -208,7 +210,7 @@ WHERE namespace_id = :ns
       AND state = :state
       AND (keep_until IS NULL OR keep_until > :now)
       AND seq <= :last
-      AND (SELECT @finished_by_cutoff(own) FROM holdfast_archive AS own WHERE own.seq = holdfast_parent.seq)
+      AND (SELECT @is_surplus(own) FROM holdfast_archive AS own WHERE own.seq = holdfast_parent.seq)
       AND @holds_no_sequence(id)
     ORDER BY seq
     LIMIT :limit
