@@ -14,7 +14,7 @@ import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { closedError } from '../actors/kernel/store-call.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
-import { sweepBriefly } from '../actors/maintenance/type-retention.ts'
+import { SharedRetention } from '../actors/maintenance/shared-retention.ts'
 import { type Capabilities, type RequiredCapabilities, requireCapabilities } from '../backends/capabilities.ts'
 import { openBackend } from '../backends/open.ts'
 import { CallOrder } from '../core/call-order.ts'
@@ -92,6 +92,7 @@ import { OutputReader } from './live-output/output-reader.ts'
 import { createMetrics, type MetricsClient } from './metrics-client.ts'
 import { type ProgressFeed, ProgressFeeds } from './results/progress-feed.ts'
 import { ResultWaiters } from './results/result-waiters.ts'
+import { RunMaintenance } from './run-maintenance.ts'
 import { type ScheduleClient, scheduleCalls } from './schedules/schedule-client.ts'
 import { ScheduleOperations } from './schedules/schedule-operations.ts'
 import { ScheduleSync } from './schedules/schedule-sync.ts'
@@ -271,7 +272,7 @@ export interface Holdfast
   /**
    * Runs jobs until no job is ready, and returns the number of jobs started. Does not wait for delayed jobs or retries
    * that are not due. Rejects with INTERNAL if so many handlers are stuck that the worker stops claiming jobs (see
-   * `worker.lostSlots`).
+   * `worker.lostSlots`). Ends with any overdue maintenance, for up to 5 s, or as long as the run took, up to a minute.
    */
   runUntilEmpty<Context = AppContext, Keys extends PropertyKey = never>(
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
@@ -377,6 +378,7 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
   const shared = {
     ...{ namespace, backend, clock, timers, random, logger, warn, meter, spans, attemptCounts },
     ...{ retention, unknownTypeMs, payloadBytesMax, bodyBytesMax: options.bodyBytesMax },
+    sharedRetention: new SharedRetention({ backend, clock }, retention),
     definition: definitionContext({ middleware, clock, random, payloadBytesMax }),
     onFinished: (id: JobId): void => {
       results.notify(id)
@@ -448,15 +450,24 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
     checkSpace: () => warnOfFullStore(backend, warn),
     parents: (job) => parentsOf(job, backend, warn),
   }
-  const store = storeCalls({
+  const storeContext = {
     ...engine,
     rawBackend,
     codec: platform.options?.codec ?? null,
     fireSchedules: () => schedules.fireDue(),
     workers: () => [...runtimes],
-  })
+  }
+  const store = storeCalls(storeContext)
   const metrics = createMetrics({ ...shared, topics, streams, runtimes, outputs, registry: options.metrics })
-  const operations = { jobs, schedules, store, topics, streams, events }
+  const operations = {
+    jobs,
+    schedules,
+    store,
+    topics,
+    streams,
+    events,
+    runMaintenance: new RunMaintenance(storeContext),
+  }
   return { ...shared, ...waiters, ...operations, engine, stateWatches, runtimes, metrics, feed: options.feed }
 }
 
@@ -507,12 +518,12 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     worker: async (options: AnyWorkerOptions) => (await startWorker(options, false)).worker,
     runUntilEmpty: async (options: AnyWorkerOptions) => {
       const { runtime, worker } = await startWorker(options, true)
+      const startedAt = engine.clock.monotonic()
       const becameIdle = await runtime.whenIdle()
+      // Maintenance needs the worker's definitions for the jobs that it dead-letters.
+      if (becameIdle) await services.runMaintenance.after(runtime.published, engine.clock.monotonic() - startedAt)
       await worker.stop()
       if (!becameIdle) throw runtime.fatal ?? closedError()
-      await sweepBriefly(engine, runtime.published).catch(({ code }: HoldfastError) =>
-        engine.warn({ code }, 'could not apply the retention of job definitions; the next run will try again'),
-      )
       return runtime.startedCount
     },
     close: async (options: StopOptions = {}) => {

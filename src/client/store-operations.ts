@@ -122,7 +122,15 @@ const HEALTH_OPTIONS = new Set(['rights'])
 export interface StoreOperationsContext
   extends Pick<
     Engine,
-    'backend' | 'clock' | 'random' | 'warn' | 'retention' | 'unknownTypeMs' | 'onFinished' | 'lateHooks'
+    | 'backend'
+    | 'clock'
+    | 'random'
+    | 'warn'
+    | 'retention'
+    | 'sharedRetention'
+    | 'unknownTypeMs'
+    | 'onFinished'
+    | 'lateHooks'
   > {
   /** The workers of this client, including those that stopped with a fatal error. */
   readonly workers: () => readonly LocalWorker[]
@@ -183,6 +191,22 @@ async function stats(context: StoreOperationsContext, queue?: string): Promise<S
 
 /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
 async function maintain(context: StoreOperationsContext): Promise<Maintained> {
+  const local = context.workers().map(({ published }) => published)
+  const maintained = await maintainJobs(
+    context,
+    () => true,
+    () => sweepAllTypes(context, local),
+  )
+  await context.backend.blobs?.sweep()
+  return maintained
+}
+
+/** The part of maintenance that can stop when `hasTime` returns false. `expire` runs before jobs are deleted. */
+export async function maintainJobs(
+  context: StoreOperationsContext,
+  hasTime: () => boolean,
+  expire?: () => Promise<void>,
+): Promise<Maintained> {
   const { onFinished, workers, dependencyResolver, fireSchedules, lateHooks } = context
   // If the event loop has stalled, renew the leases of this client first, so that they are not recovered below.
   await Promise.all(workers().map(({ keeper }) => keeper.afterGap()))
@@ -210,19 +234,15 @@ async function maintain(context: StoreOperationsContext): Promise<Maintained> {
       unattended.deadLettered(ids, DEADLINE_PASSED)
     },
   }
-  await sweepAllTypes(
-    context,
-    workers().map(({ published }) => published),
-  )
-  const maintained = await maintainStore(maintenance)
+  await expire?.()
+  const maintained = await maintainStore(maintenance, await context.sharedRetention.counts(), hasTime)
   await Promise.all(hookTasks)
   const fired = await fireSchedules()
   // The archive's calls are not retried, so a brief outage must not fail the maintenance that is already done.
-  await maintainArchive(context).catch((error: HoldfastError) => {
+  await maintainArchive(context, hasTime).catch((error: HoldfastError) => {
     if (!error.retryable) throw error
     context.warn({ code: error.code }, `archiving failed, and continues in the next maintenance: ${error.message}`)
   })
-  await context.backend.blobs?.sweep()
   return { reaped, ...maintained, fired }
 }
 

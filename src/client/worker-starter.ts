@@ -42,5 +42,10 @@ export const workerStarter =
       runtimes.delete(runtime)
       throw error
     }
+    const { queues, handlers } = settings
+    for (const queue of queues) {
+      const types = handlers.types.filter((type) => handlers.get({ queue, type }) !== undefined)
+      engine.sharedRetention.serve(queue, types)
+    }
     return { runtime, worker: new Worker(runtime, settings, () => runtimes.delete(runtime)) }
   }

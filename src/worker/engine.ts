@@ -12,6 +12,7 @@ import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import { type SpanSwitch, traced } from '../actors/kernel/spans.ts'
 import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import type { ReaperOptions } from '../actors/maintenance/reaper.ts'
+import type { SharedRetention } from '../actors/maintenance/shared-retention.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
 import type { Heartbeat } from '../backends/protocol/index.ts'
 import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
@@ -84,6 +85,7 @@ export interface Engine extends ActorServices {
   readonly random: Random
   readonly logger: Logger
   readonly retention: Retention
+  readonly sharedRetention: SharedRetention
   /** How long a job waits for a worker that handles its type. Null means forever. */
   readonly unknownTypeMs: number | null
   /** Logs a store that is running out of space. Never rejects. */

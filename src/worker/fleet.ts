@@ -2,6 +2,7 @@
 import { type FleetMember, type MemberRecord, Membership } from '../actors/kernel/membership.ts'
 import { listWorkers } from '../actors/kernel/store-reads.ts'
 import { digestOf, TAKEOVER_MS, type Task, TaskLocks, type TaskRule } from '../actors/kernel/task-locks.ts'
+import { NAMES_MAX } from '../actors/maintenance/heartbeat.ts'
 import type { ReaperTask } from '../actors/maintenance/reaper.ts'
 import { rulesOf } from '../actors/maintenance/type-retention.ts'
 import type { Heartbeat, StoredWorker } from '../backends/protocol/index.ts'
@@ -94,7 +95,8 @@ export class Fleet {
     return {
       // With short leases, a takeover would be slower than the promised recovery, so every worker reaps.
       ...(!this.#hasShortLeases && { reap: { ...ruleOf('reap', shared, this.settings.reapMs), hasStandby: true } }),
-      maintain: ruleOf('maintain', shared, unknownTypeMs),
+      // The holder applies the counts of the other workers, but cannot see the queues that their heartbeats omit.
+      maintain: ruleOf('maintain', shared, unknownTypeMs, ...published.queues.slice(NAMES_MAX)),
       ...(typeRules.length > 0 && { expire: ruleOf('expire', typeRules) }),
       schedules: { scope: digestOf(VERSION, access), isEligible: () => true, hasStandby: true },
       poll: { scope: this.profile, isEligible: isClaiming },

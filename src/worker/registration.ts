@@ -10,7 +10,7 @@ import {
   SharedIdCheck,
   type WorkerIdentity,
 } from '../actors/maintenance/heartbeat.ts'
-import { publishAges } from '../actors/maintenance/retention-request.ts'
+import { publishAges, publishCounts } from '../actors/maintenance/retention-request.ts'
 import type { Heartbeat, PublishedDefinition, PublishedEntity } from '../backends/protocol/index.ts'
 import { hookTargets } from '../core/hooks.ts'
 import { DEFAULTS } from '../core/options/config.ts'
@@ -41,6 +41,7 @@ export function registerWorker(engine: WorkerEngine, settings: WorkerSettings, h
     ...handled,
     leaseMs: shortestLeaseMs,
     retentionMs: publishAges(engine.retention, queues),
+    ...publishCounts(engine.retention, queues),
   }
   const mayShareId = !settings.isIdGenerated && engine.backend.backend.capabilities.sameHostProcesses
   const sharedIdCheck = mayShareId ? new SharedIdCheck(engine) : null
@@ -116,7 +117,7 @@ function toPublishedMachine(definition: object): Pick<PublishedEntity, 'chart' |
 /** Returns the sender whose heartbeats register a worker or stream consumer. The store lists both as workers. */
 export function registerMember(
   { backend, clock, timers, random, warn, attemptCounts, release }: WorkerEngine,
-  member: Pick<WorkerIdentity, 'id' | 'queues' | 'types' | 'queueTypes' | 'leaseMs' | 'definitions' | 'retentionMs'>,
+  member: Omit<WorkerIdentity, 'host' | 'pid' | 'nodeVersion' | 'version' | 'release'>,
   hooks: HeartbeatHooks,
 ): HeartbeatSender {
   const machine = { host: hostname(), pid: process.pid, nodeVersion: NODE_VERSION, version: VERSION }

@@ -209,6 +209,7 @@ export class Runtime {
     })
     const reaper = new Reaper({
       ...{ backend, clock, leaseMs, timers, random, warn, retention, unknownTypeMs },
+      sharedRetention: engine.sharedRetention,
       reapMs: settings.reapMs,
       typeRetention: new TypeRetention(engine, this.published),
       skips: (task) => this.fleet.skips(task),

@@ -84,6 +84,7 @@ function toWorkerInfo(
     steps: _steps,
     definitions: _definitions,
     retentionMs: _retentionMs,
+    retentionCounts: _retentionCounts,
     ...worker
   }: StoredWorker,
   nowMs: number,

@@ -28,11 +28,13 @@ import { batchesOf, chunksOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { childrenAfter, readStates } from '../kernel/store-reads.ts'
+import type { SharedRetention } from '../maintenance/shared-retention.ts'
 import { type FiredTrigger, type TriggerHandlers, Triggers } from './triggers.ts'
 
 export interface DependencyResolverOptions {
   readonly backend: BackendActor
   readonly retention: Retention
+  readonly sharedRetention?: SharedRetention
   readonly warn: Warn
   readonly triggers: TriggerHandlers
   /** Called with the children that a notification may cancel or dead-letter, before it is sent. */
@@ -315,18 +317,13 @@ export class DependencyResolver {
   ): ParentNotification {
     const { state, isResolvedByReplay } = status
     if (state === 'completed' || isResolvedByReplay === true) return { parent, child, parentOutcome: 'completed' }
-    const { cancelledMs: cancelledRetentionMs, deadMs: deadRetentionMs } = retentionIn(
-      this.#options.retention,
-      queueOf(child),
-    )
     const parentOutcome = state === undefined ? 'missing' : 'failed'
     return {
       parent,
       child,
       parentOutcome,
       failure: parentFailure(parent, state),
-      cancelledRetentionMs,
-      deadRetentionMs,
+      ...agesOf(child, this.#options.retention),
     }
   }
 
@@ -334,8 +331,14 @@ export class DependencyResolver {
     for (const batch of batchesOf(notifications, BATCH_SIZE)) {
       const endangered = batch.filter(({ parentOutcome }) => parentOutcome !== 'completed').map(({ child }) => child)
       if (endangered.length > 0) await this.#options.beforeFailure?.(endangered)
+      // A child may belong to another service.
+      const shared = endangered.length > 0 ? await this.#options.sharedRetention?.ages() : undefined
       const { outcomes } = await this.#options.backend.ask('dependency.notify', {
-        notifications: batch,
+        notifications: batch.map((each) =>
+          shared === undefined || each.parentOutcome === 'completed'
+            ? each
+            : { ...each, ...agesOf(each.child, shared) },
+        ),
         lostAfterMs: PARENT_LOST_AFTER_MS,
         skipLocked: true,
       })
@@ -456,4 +459,9 @@ function parentFailure(parent: JobId, state: ParentStatus['state'] | undefined):
   if (state === undefined) return { code: 'PARENT_LOST', message: `parent job ${parent} no longer exists` }
   const description = state === 'dlq' ? 'was dead-lettered' : 'was cancelled'
   return { code: 'PARENT_FAILED', message: `parent job ${parent} ${description}` }
+}
+
+function agesOf(child: JobId, retention: Retention): Record<'cancelledRetentionMs' | 'deadRetentionMs', number | null> {
+  const { cancelledMs, deadMs } = retentionIn(retention, queueOf(child))
+  return { cancelledRetentionMs: cancelledMs, deadRetentionMs: deadMs }
 }

@@ -25,7 +25,7 @@ import type { AttemptCounts } from './attempt-counts.ts'
 
 const JITTER = 0.1
 /** The maximum number of queue names, and of type names, in a heartbeat. */
-const NAMES_MAX = 200
+export const NAMES_MAX = 200
 const SHARED_ID_CHECK_MS = 60_000
 const BUSY_HEARTBEAT_MS = 1_000
 
@@ -33,7 +33,17 @@ const BUSY_HEARTBEAT_MS = 1_000
 export interface WorkerIdentity
   extends Pick<
     Heartbeat,
-    'id' | 'queues' | 'types' | 'queueTypes' | 'host' | 'pid' | 'nodeVersion' | 'version' | 'release' | 'retentionMs'
+    | 'id'
+    | 'queues'
+    | 'types'
+    | 'queueTypes'
+    | 'host'
+    | 'pid'
+    | 'nodeVersion'
+    | 'version'
+    | 'release'
+    | 'retentionMs'
+    | 'retentionCounts'
   > {
   readonly leaseMs: number
   readonly definitions?: NonNullable<Heartbeat['definitions']>

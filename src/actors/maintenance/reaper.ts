@@ -12,6 +12,7 @@ import type {
   ExpiredLease,
   QueueType,
   ReapDecision,
+  RetentionCounts,
   StoredWorker,
   TypeReport,
 } from '../../backends/protocol/index.ts'
@@ -28,7 +29,8 @@ import { Actor } from '../kernel/actor.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { Archiver, type ArchiverContext } from './archiver.ts'
 import { loadCrashDetector } from './crash-detector.ts'
-import { deadRetentionOf, retentionCountsOf } from './retention-request.ts'
+import { deadRetentionOf } from './retention-request.ts'
+import type { SharedRetention } from './shared-retention.ts'
 import type { TypeRetention } from './type-retention.ts'
 import { findWaiting } from './waiting-leases.ts'
 
@@ -40,6 +42,7 @@ export interface Reaped {
 export interface ReaperOptions extends ActorServices {
   readonly random: Random
   readonly retention: Retention
+  readonly sharedRetention: SharedRetention
   readonly typeRetention?: TypeRetention
   /** How long jobs wait for a worker with a handler for their type. Null means no limit. */
   readonly unknownTypeMs: number | null
@@ -187,7 +190,9 @@ export class Reaper extends Actor<ReaperMessage> {
       // A sweep can take long, and must not delay the next maintenance.
       void this.options.backend.blobs?.sweep()
       try {
-        await maintainStore(this.options)
+        // Workers with counts have their own lock, so a worker without any need not read the heartbeats.
+        const { sharedRetention } = this.options
+        await maintainStore(this.options, sharedRetention.hasCounts ? await sharedRetention.counts() : undefined)
       } finally {
         void this.archiver.run()
       }
@@ -205,9 +210,10 @@ export async function reapExpired(
   options: Pick<
     ReaperOptions,
     'backend' | 'clock' | 'leaseMs' | 'retention' | 'beforeExpiry' | 'onReaped' | 'onDependenciesDue'
-  >,
+  > &
+    Partial<Pick<ReaperOptions, 'sharedRetention'>>,
 ): Promise<number> {
-  const { backend, clock, leaseMs, retention, onReaped, onDependenciesDue } = options
+  const { backend, clock, leaseMs, onReaped, onDependenciesDue } = options
   let decisions: readonly Reaped[] = []
   let recoveredCount = 0
   for (;;) {
@@ -229,6 +235,7 @@ export async function reapExpired(
     const detector = await loadCrashDetector(backend, clock, leaseMs, expired)
     const waiting = await findWaiting(backend, expired)
     const counts = await options.beforeExpiry?.(expired)
+    const retention = (await options.sharedRetention?.ages()) ?? options.retention
     decisions = expired.map((lease) => {
       const started = !isProvenUnstarted(lease) && !waiting.has(lease.id)
       const withLimits = { ...lease, ...counts?.get(lease.id) }
@@ -285,16 +292,19 @@ export interface MaintainResult {
   readonly unknown: number
 }
 
-type MaintainOptions = Pick<ReaperOptions, 'backend' | 'retention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
+type MaintainOptions = Pick<ReaperOptions, 'backend' | 'sharedRetention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
 
 /** Runs maintenance in bounded batches until nothing is due. Also checks for job types that no live worker handles. */
-export async function maintainStore(options: MaintainOptions): Promise<MaintainResult> {
-  const { backend, retention, unknownTypeMs, onUnknown, onOverdue } = options
+export async function maintainStore(
+  options: MaintainOptions,
+  retentionCounts: RetentionCounts | undefined,
+  hasTime = (): boolean => true,
+): Promise<MaintainResult> {
+  const { backend, sharedRetention, unknownTypeMs, onUnknown, onOverdue } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
-  const retentionCounts = retentionCountsOf(retention)
   const request = {
     limit: MAINTAIN_BATCH_SIZE,
-    ...deadRetentionOf(retention),
+    ...deadRetentionOf(await sharedRetention.ages()),
     ...(retentionCounts && { retentionCounts }),
   }
   let typeReport: TypeReport | undefined
@@ -314,6 +324,7 @@ export async function maintainStore(options: MaintainOptions): Promise<MaintainR
     }
     if (unknownTypeIds.length > 0) onUnknown(unknownTypeIds)
     if (deadlinedIds.length > 0) onOverdue(deadlinedIds)
+    if (!hasTime()) return total
     if (reply.more) continue
     if (typeReport !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
     // Some jobs were skipped for lack of a handler. The next call tells the store which of their types are unknown.

@@ -1,5 +1,11 @@
 /** Converts retention settings into the fields of store requests. This module is pure. */
-import type { DeadRetention, PublishedAges, RetentionCounts, StateCounts } from '../../backends/protocol/index.ts'
+import type {
+  DeadRetention,
+  Heartbeat,
+  PublishedAges,
+  RetentionCounts,
+  StateCounts,
+} from '../../backends/protocol/index.ts'
 import { EVENTS_QUEUE } from '../../core/event-names.ts'
 import type { QueueRetention, Retention } from '../../definitions/retention.ts'
 
@@ -27,7 +33,15 @@ const countLimitsOf = ({ completedCount, cancelledCount, deadCount }: QueueReten
   dlq: deadCount,
 })
 
-const isLimited = (counts: StateCounts): boolean => Object.values(counts).some((count) => count !== null)
+export const isLimited = (counts: StateCounts): boolean => Object.values(counts).some((count) => count !== null)
+
+/** Returns the heartbeat field with the counts of a worker of these queues. */
+export function publishCounts(retention: Retention, queues: readonly string[]): Pick<Heartbeat, 'retentionCounts'> {
+  const counts = retentionCountsOf(retention)
+  if (counts === undefined) return {}
+  const overrides = Object.entries(counts.queues).filter(([queue]) => queues.includes(queue))
+  return { retentionCounts: { all: counts.all, queues: Object.fromEntries(overrides) } }
+}
 
 /** Returns the ages that a worker of these queues reports in its heartbeat. */
 export function publishAges(retention: Retention, queues: readonly string[]): readonly PublishedAges[] {

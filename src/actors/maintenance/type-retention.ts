@@ -5,13 +5,12 @@
 import type { Heartbeat, QueueType, Reply, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'
-import { DEFAULTS } from '../../core/options/config.ts'
 import { originOf } from '../../core/origin.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import { RETENTION_MIN_MS } from '../../definitions/job-retention.ts'
 import { SCHEDULED_JOB_MIN_MS } from '../../definitions/retention.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
-import { listWorkers } from '../kernel/store-reads.ts'
+import { highestLimit, isLive, readPublishers } from './published-limits.ts'
 
 type Publisher = Pick<Heartbeat, 'queues' | 'definitions'>
 
@@ -60,12 +59,11 @@ export function rulesOf(workers: readonly Publisher[]): ReadonlyMap<string, Rule
  * a deployment, the old definition must not delete the jobs that the new one retains.
  */
 function agreedRules(rules: Iterable<[string, Rule]>, workers: readonly Heartbeat[]): readonly Rule[] {
-  // Names that a heartbeat omits are ignored, or an unrelated worker with many handlers would disable every limit.
-  const fleet = workers.map((worker) => ({ ...worker, moreQueues: 0, moreTypes: 0, rules: rulesOf([worker]) }))
+  const fleet = workers.map((worker) => ({ ...worker, rules: rulesOf([worker]) }))
   return [...rules].flatMap(([key, rule]) => {
     const peers = fleet.filter((worker) => worker.rules.has(key) || mayRun(worker, rule))
     const highest = (limit: 'count' | 'ageMs'): number =>
-      Math.max(rule[limit], ...peers.map((worker) => worker.rules.get(key)?.[limit] ?? Infinity))
+      highestLimit([rule[limit], ...peers.map((worker) => worker.rules.get(key)?.[limit])]) ?? Infinity
     const [count, ageMs] = [highest('count'), highest('ageMs')]
     return count === Infinity && ageMs === Infinity ? [] : { ...rule, count, ageMs }
   })
@@ -111,17 +109,10 @@ async function sweep(
   return idleMs
 }
 
-/** Lists the live workers, oldest first. */
-async function liveWorkers(backend: BackendActor): Promise<Reply<'worker.list'>> {
-  const { workers, nowMs } = await listWorkers(backend, DEFAULTS.workerForgetMs)
-  const live = workers.filter(({ heartbeatAgoMs, isStopping }) => heartbeatAgoMs < DEFAULTS.workerLiveMs && !isStopping)
-  return { nowMs, workers: live.toSorted((a, b) => b.upMs + b.heartbeatAgoMs - a.upMs - a.heartbeatAgoMs) }
-}
-
 /** Applies the limits of all live workers once. The first heartbeat of a `local` worker may not be stored yet. */
 export async function sweepAllTypes(context: SweepContext, local: readonly Publisher[]): Promise<void> {
-  const { workers, nowMs } = await liveWorkers(context.backend)
-  for (const rule of agreedRules(rulesOf([...workers, ...local]), workers))
+  const { workers, nowMs } = await readPublishers(context.backend)
+  for (const rule of agreedRules(rulesOf([...workers.filter(isLive), ...local]), workers))
     await sweep(context, rule, nowMs, () => true)
 }
 
@@ -129,7 +120,7 @@ export async function sweepAllTypes(context: SweepContext, local: readonly Publi
 export async function sweepBriefly(context: SweepContext, worker: Publisher): Promise<void> {
   const rules = rulesOf([worker])
   if (rules.size === 0) return
-  const { workers, nowMs } = await liveWorkers(context.backend)
+  const { workers, nowMs } = await readPublishers(context.backend)
   for (const rule of agreedRules(rules, workers)) {
     const endsAt = context.clock.monotonic() + BRIEF_SWEEP_MS
     await sweep(context, rule, nowMs, () => context.clock.monotonic() < endsAt)
@@ -155,7 +146,7 @@ export class TypeRetention {
   async run(isActive: () => boolean): Promise<void> {
     const { backend, clock } = this.context
     if (clock.monotonic() < this.#restsUntil) return
-    const { workers, nowMs } = await liveWorkers(backend)
+    const { workers, nowMs } = await readPublishers(backend)
     let idleMs = 0
     for (const rule of agreedRules(this.#rules, workers))
       if (isActive()) idleMs += await sweep(this.context, rule, nowMs, isActive)
