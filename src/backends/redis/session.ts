@@ -19,10 +19,10 @@ import type { Variant } from '../../lua/loader.ts'
 import type { LuaScript } from '../../lua/script.ts'
 import type { FullStoreRule } from '../protocol/index.ts'
 import { replyWordOf } from './connection/errors.ts'
-import { Reserve } from './connection/reserve.ts'
 import type { RedisArgument, RedisReply, RedisServers } from './connection/servers.ts'
 import { DependencyQueues } from './dependencies/dependency-queues.ts'
 import { namespaceKey, namespaceKeys, QueueKeys, registryKey } from './key.ts'
+import { Reserve } from './maintenance/reserve.ts'
 import { listOf, numberOf } from './reply.ts'
 
 /** The maximum jobs and bytes per script call. See `docs/internals/decisions/0007-redis-batches.md` for the measurements. */
@@ -66,7 +66,7 @@ export class RedisSession {
   /** Returns a view of this session whose scripts on queues follow the request's rule for a full server. */
   following({ whenFull }: FullStoreRule): RedisSession {
     if (whenFull === undefined) return this
-    this.reserve ??= new Reserve(this.servers)
+    this.reserve ??= new Reserve(this)
     return Object.create(this, { runScript: { value: this.reserve.runner(whenFull) } })
   }
 

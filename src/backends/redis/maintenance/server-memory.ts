@@ -1,7 +1,7 @@
 /** Reads what a server reveals about its memory. In a Cluster, `key` selects the server. */
 import type { HoldfastError } from '../../../core/errors.ts'
+import type { RedisServers } from '../connection/servers.ts'
 import { textOf } from '../reply.ts'
-import type { RedisSession } from '../session.ts'
 
 /**
  * This script writes nothing, but its first line lacks that flag. Redis therefore rejects it with the same error as an
@@ -10,6 +10,12 @@ import type { RedisSession } from '../session.ts'
 const WRITE_CHECK = '#!lua\nreturn 1'
 /** After a large argument, Redis would keep an input buffer of that size, in the memory that was just freed. */
 const PIECE_BYTES = 16_000
+
+/** The part of a session that says how much memory there is. */
+export interface MemorySource {
+  readonly servers: RedisServers
+  readonly maxmemoryBytes?: number | undefined
+}
 
 export interface ServerMemory {
   /** Null if the host hides it. */
@@ -21,7 +27,7 @@ export interface ServerMemory {
   readonly policy: string
 }
 
-export async function readServerMemory(session: RedisSession, key: string): Promise<ServerMemory> {
+export async function readServerMemory(session: MemorySource, key: string): Promise<ServerMemory> {
   const info = textOf(await session.servers.command('INFO', key, ['memory']))
   const text = (name: string): string | undefined => new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1]
   const bytes = (name: string): number => Number(text(name) ?? 0)
@@ -33,7 +39,7 @@ export async function readServerMemory(session: RedisSession, key: string): Prom
 }
 
 /** Returns the error that a write of this size would get now, or null. */
-export function checkWrite({ servers }: RedisSession, key: string, bytes = 0): Promise<HoldfastError | null> {
+export function checkWrite({ servers }: MemorySource, key: string, bytes = 0): Promise<HoldfastError | null> {
   const padding = Array.from({ length: Math.ceil(bytes / PIECE_BYTES) }, () => Buffer.alloc(PIECE_BYTES))
   return servers.command('EVAL', key, [WRITE_CHECK, 1, key, ...padding]).then(
     () => null,

@@ -6,9 +6,9 @@ import { createHash } from 'node:crypto'
 import { HoldfastError } from '../../../core/errors.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import type { WhenFull } from '../../protocol/index.ts'
-import { textOf } from '../reply.ts'
-import { replyWordOf } from './errors.ts'
-import type { RedisArgument, RedisServers } from './servers.ts'
+import { replyWordOf } from '../connection/errors.ts'
+import type { RedisArgument, RedisServers } from '../connection/servers.ts'
+import { type MemorySource, readServerMemory } from './server-memory.ts'
 
 /** The share of `maxmemory` by which running jobs may exceed it. Jobs that keep adding jobs stop there. */
 const RESERVE_SHARE = 0.1
@@ -33,21 +33,21 @@ export class Reserve {
   /** The size of this client's writes that have been granted, and that the server's usage may not include yet. */
   #pendingBytes = 0
 
-  constructor(private readonly servers: RedisServers) {}
+  constructor(private readonly source: MemorySource) {}
 
   /** Returns a replacement for `RedisServers.run`. */
   runner(whenFull: WhenFull): RedisServers['run'] {
     return async (script, keys, args) => {
       const bytes = bytesOf(args)
       try {
-        return await this.servers.run(script, keys, args)
+        return await this.source.servers.run(script, keys, args)
       } catch (error) {
         if (replyWordOf(error) !== 'OOM') throw error
         const room = whenFull === 'always' ? Number.POSITIVE_INFINITY : await this.#readRoom(keys[0] ?? '')
         if (room === null || this.#pendingBytes + bytes > room) throw withReserve(error as HoldfastError, room)
       }
       this.#pendingBytes += bytes
-      return this.servers.run(allowingOom(script), keys, args).finally(() => {
+      return this.source.servers.run(allowingOom(script), keys, args).finally(() => {
         this.#pendingBytes -= bytes
       })
     }
@@ -55,10 +55,10 @@ export class Reserve {
 
   /** Returns the unused bytes of the reserve, or null if the server hides its usage or its limit. */
   async #readRoom(key: string): Promise<number | null> {
-    const info = await this.servers.command('INFO', key, ['memory']).then(textOf, () => '')
-    const field = (name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1] ?? 0)
-    const [used, limit] = [field('used_memory') - field('mem_not_counted_for_evict'), field('maxmemory')]
-    return used === 0 || limit === 0 ? null : limit * (1 + RESERVE_SHARE) - used
+    const memory = await readServerMemory(this.source, key).catch(() => null)
+    // A server that refuses writes has a limit, even if it reports none.
+    if (memory?.usedBytes == null || memory.limitBytes === null || memory.limitBytes === Infinity) return null
+    return memory.limitBytes * (1 + RESERVE_SHARE) - memory.usedBytes
   }
 }
 
