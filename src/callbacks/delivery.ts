@@ -1,9 +1,10 @@
 /** Sends the body of a callback to its job as a signal, and finds out whether the job has this body. */
+
 import { isDeepStrictEqual } from 'node:util'
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { readStates, readSteps } from '../actors/kernel/store-reads.ts'
 import { decodeValue } from '../backends/codec.ts'
-import { LAST_CHECKPOINT } from '../backends/protocol/index.ts'
+import { alwaysIfSmall, LAST_CHECKPOINT } from '../backends/protocol/index.ts'
 import type { JobId, Payload } from '../core/job.ts'
 import { headOf } from '../steps/checkpoint.ts'
 import { CALLBACK_CLOSED, type CallbackAddress, callbackKey, callbackSignal } from '../steps/markers.ts'
@@ -27,7 +28,7 @@ export class Delivery {
   async send(id: JobId = this.address.jobId): Promise<DeliveryOutcome> {
     const { backend, value } = this
     const signals = [{ id, name: this.#signal, key: callbackKey(this.#signal), value }]
-    const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals })).outcomes
+    const [outcome = 'not_found'] = (await backend.ask('job.signal', { signals, ...alwaysIfSmall(value) })).outcomes
     if (typeof outcome !== 'string') return this.#forward(outcome.forwardTo)
     if (outcome === 'delivered') return 'received'
     if (outcome === 'not_found') return 'gone'

@@ -84,6 +84,7 @@ import type { JobHandle, JobHandleFor, ResultOptions } from './jobs/job-handle.t
 import { listJobs } from './jobs/job-list.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
 import { JobOperations } from './jobs/job-operations.ts'
+import { Overdraft } from './jobs/overdraft.ts'
 import { type PurgeOptions, purgeJobs, removeJob } from './jobs/removal.ts'
 import { type FlowControlClient, flowControlCalls } from './limits/flow-control.ts'
 import { type LimitClient, limitCalls } from './limits/named-limits.ts'
@@ -390,6 +391,7 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
     },
     unpin: (ids: readonly JobId[], count?: number): void => dependencyResolver.unpin(ids, count),
     beforeFailure: (ids: readonly JobId[]): Promise<void> => lateHooks.beforeFailure(ids),
+    overdraft: new Overdraft(backend),
     callOrder: new CallOrder(),
     checkTopics: (jobs: readonly JobDefinition[]): Promise<void> => topics.check(jobs),
   }
@@ -435,12 +437,12 @@ function createServices(platform: Platform, rawBackend: Platform['backend'] = pl
   const engine: Engine = {
     ...shared,
     ...{ dependencyResolver, schedulers, lateHooks, stateWatches, release, inspect, middleware },
-    enqueue: (job, input, enqueueOptions, added) =>
+    enqueue: (job, input, enqueueOptions, caller, added) =>
       job === EVENT_TYPE && enqueueOptions?.queue === EVENTS_QUEUE
-        ? events.send({ job, input, options: enqueueOptions }, 'reserve')
-        : jobs.enqueue(job, input, enqueueOptions, { middleware: added, whenFull: 'reserve' }),
+        ? events.send({ job, input, options: enqueueOptions }, caller)
+        : jobs.enqueue(job, input, enqueueOptions, added, caller),
     eventService,
-    publish: (stream, event, publishOptions) => streams.publish(stream, event, publishOptions, 'reserve'),
+    publish: (stream, event, publishOptions, caller) => streams.publish(stream, event, publishOptions, caller),
     prepareMessage: (message, middleware) => prepareMessage(message, { ...shared.definition, middleware }),
     eraseJobs: (attempt, key, entityHooks) => new Erasure(engine, attempt, key).run(entityHooks),
     subJobs: platform.replaceSubJobs?.(subJobs) ?? subJobs.service,

@@ -240,6 +240,9 @@ export interface JobDefinition {
   readonly signalsSeen?: number
 }
 
+/** The job whose handler makes a call. Each run has its own object. */
+export type Caller = Pick<JobDefinition, 'id' | 'payload'>
+
 /**
  * How an enqueue treats other jobs with the same key. `throttle` means that the job was enqueued with the `unique.for`
  * option.

@@ -4,6 +4,7 @@ import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { decodeValue, encodeValue } from '../backends/codec.ts'
 import { FEED, type NewEvent, type StoredEvent, type StreamRetention } from '../backends/protocol/index.ts'
 import { invalidArgument } from '../core/errors.ts'
+import type { Caller } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { LIMITS, parseInteger, parseJobType, parseText, refuseUnknown } from '../core/options/config.ts'
 import type { Unset } from '../core/options/unset.ts'
@@ -84,7 +85,8 @@ export type StreamEvent<Events = Record<string, unknown>> = {
 export type PublishEvent = (
   stream: string,
   event: { readonly type: string; readonly value: unknown },
-  options?: PublishOptions,
+  options: PublishOptions | undefined,
+  caller: Caller,
 ) => Promise<EventPlace>
 
 export interface ParsedStream {

@@ -138,7 +138,7 @@ export function bindMiddleware(
   if (workerMiddleware.length === 0) return { middleware, enqueue, subJobs }
   return {
     middleware,
-    enqueue: (job, input, options) => enqueue(job, input, options, workerMiddleware),
+    enqueue: (job, input, options, caller) => enqueue(job, input, options, caller, workerMiddleware),
     subJobs: { ...subJobs, prepare: (caller, request) => subJobs.prepare(caller, { ...request, workerMiddleware }) },
   }
 }

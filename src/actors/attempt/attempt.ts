@@ -10,6 +10,7 @@ import { withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { HookTargets } from '../../core/hooks.ts'
+import type { Caller } from '../../core/job.ts'
 import { type Failure, failureClass, type Payload, type RetryPolicy, type SnoozeScope } from '../../core/job.ts'
 import type { FailureHooks } from '../../core/origin.ts'
 import { ownMetadata } from '../../core/origin.ts'
@@ -96,7 +97,12 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   readonly onActive: (job: ClaimedJob) => void
   /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
-  readonly enqueue: (job: JobContract | string, input: unknown, options: EnqueueOptions) => Promise<Enqueued>
+  readonly enqueue: (
+    job: JobContract | string,
+    input: unknown,
+    options: EnqueueOptions,
+    caller: Caller,
+  ) => Promise<Enqueued>
   readonly publish: PublishEvent
   readonly subJobs: SubJobService
   /** Null if the client lacks the `callbacks` option. */

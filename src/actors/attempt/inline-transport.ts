@@ -118,7 +118,7 @@ export class InlineTransport implements ContextTransport {
   publish(...[stream, type, value, options]: Parameters<JobContext['publish']>): ReturnType<JobContext['publish']> {
     const owner = this.#requireLease()
     warnIfInTransaction(owner, 'publish')
-    return this.waitForStore(this.send(() => owner.env.publish(stream, { type, value }, options)))
+    return this.waitForStore(this.send(() => owner.env.publish(stream, { type, value }, options, owner.job)))
   }
 
   /** Runs a call whose values may need an upload. */

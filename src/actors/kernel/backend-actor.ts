@@ -311,7 +311,7 @@ export class BackendActor {
     return this.caller.call(type, request as Request<typeof type>, deadlineMs)
   }
 
-  /** A merged call may only use the store's reserve, so a refused request is sent again alone. */
+  /** A request that was merged with other kinds may only use the store's reserve, so it is sent again alone. */
   private enqueueEvenIfFull(request: Enqueue): Promise<Enqueued> {
     return this.enqueue(request).catch((error: HoldfastError) => {
       if (error.details?.reserve === undefined) throw error
@@ -432,8 +432,10 @@ function joinEnqueues(requests: readonly Enqueue[]): Enqueue {
   return { jobs, resend: requests.some(({ resend }) => resend === true), ...joinRules(requests) }
 }
 
-const joinRules = (requests: readonly FullStoreRule[]): FullStoreRule | null =>
-  requests.some(({ whenFull }) => whenFull !== undefined) ? { whenFull: 'reserve' } : null
+function joinRules(requests: readonly FullStoreRule[]): FullStoreRule | null {
+  if (requests.every(({ whenFull }) => whenFull === undefined)) return null
+  return { whenFull: requests.every(({ whenFull }) => whenFull === 'always') ? 'always' : 'reserve' }
+}
 
 function splitEnqueued(reply: Enqueued, requests: readonly Enqueue[]): readonly Enqueued[] {
   const nextResults = resultReader(reply.results)

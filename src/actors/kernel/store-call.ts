@@ -61,11 +61,14 @@ interface LockFailure {
 
 /**
  * Calls that add data fail at once on a full store, so that the application can react. Other calls are retried, because
- * finishing jobs frees space. A store that has also used its reserve will not have room soon.
+ * finishing jobs frees space. The signal of a large event fails too, because it would hold up all other triggers.
  */
 const failsFast = (type: MessageType, { code, details }: HoldfastError): boolean =>
   code === 'STORE_FULL' &&
-  (details.reserve === 'used' || type === 'job.enqueue' || type === 'queue.policy' || type === 'key.change')
+  ((type === 'job.signal' && details.reserve === 'used') ||
+    type === 'job.enqueue' ||
+    type === 'queue.policy' ||
+    type === 'key.change')
 
 /** These calls keep their deadline on a slow link, because the application decides whether to repeat them. */
 const STRICT_DEADLINE: readonly MessageType[] = [

@@ -75,14 +75,14 @@ export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnTy
   const { env } = owner
   const scope = currentStep.getStore()
   warnIfInTransaction(owner, 'enqueue', job === EVENT_TYPE ? 'sendEvent' : 'enqueue')
-  if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options)
+  if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options, owner.job)
   scope.keys ??= new EnqueueKeys(keyOf(owner, scope.name))
   const enqueueKey = scope.keys.next(enqueue, env.payloadBytesMax)
-  if (enqueueKey === null) return env.enqueue(job, input, options)
+  if (enqueueKey === null) return env.enqueue(job, input, options, owner.job)
   // A unique or debounced job cannot also have an idempotency key. Its own key and the step's receipt deduplicate it.
   const hasOwnKey = usesOption('unique', job, options) || usesOption('debounce', job, options)
   const keyedOptions = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? enqueueKey.key }
-  const send = () => env.enqueue(job, input, keyedOptions)
+  const send = () => env.enqueue(job, input, keyedOptions, owner.job)
   return owner.updates.steps?.enqueueOnce(scope.name, enqueueKey, send) ?? send()
 }
 

@@ -20,9 +20,8 @@ import { WAIT_MS_MAX } from '../../steps/options.ts'
 import { describeCall, groupSignal, type InheritedResult, type StoredCall } from '../../steps/sub-jobs.ts'
 import { type AttemptOwner, leaseLost } from '../attempt/attempt-owner.ts'
 import type { Checkpoints } from './checkpoints.ts'
-import { ruleForSubJobs } from './full-store.ts'
 import type { OpenWait } from './step-waits.ts'
-import type { BeforeBatch, CallOutcome, PreparedSubJobs } from './sub-job-service.ts'
+import type { CallOutcome, PreparedSubJobs } from './sub-job-service.ts'
 
 export interface Invocation {
   readonly name: string
@@ -203,12 +202,8 @@ export class SubJobCall {
     const { checkpoints, attemptEnded, earlier } = this.#parts
     const { env, job } = checkpoints.owner
     const { group } = call
-    const beforeBatch: BeforeBatch = (jobs) => {
-      if (group.isDetached) return 'reserve'
-      checkpoints.requireActive()
-      return ruleForSubJobs(checkpoints.owner, this.#parts.name, jobs)
-    }
-    const enqueue = () => prepared.enqueue(call, earlier !== null, beforeBatch)
+    const requireWanted = (): void => (group.isDetached ? undefined : checkpoints.requireActive())
+    const enqueue = () => prepared.enqueue(call, earlier !== null, requireWanted)
     const send = () => checkpoints.owner.blobs?.send(enqueue, false) ?? enqueue()
     let isMarked = false
     try {

@@ -1,7 +1,6 @@
 /** The store operations that a handler's sub-jobs need. The client implements them in `client/subjobs/`. */
-import type { WhenFull } from '../../backends/protocol/index.ts'
 import type { Destination } from '../../core/call-order.ts'
-import type { Failure, JobDefinition, JobId, Payload } from '../../core/job.ts'
+import type { Failure, JobId, Payload } from '../../core/job.ts'
 import type { InvokeMethod, InvokeSettings } from '../../core/steps/invoke-arguments.ts'
 import type { Middleware } from '../../definitions/middleware.ts'
 import type { StepHead } from '../../steps/checkpoint.ts'
@@ -29,10 +28,10 @@ export interface PreparedSubJobs {
   /** Returns false if the inputs differ from those of the call's stored sub-jobs. */
   matches(call: StoredCall): Promise<boolean>
   /**
-   * Stores the sub-jobs that are not stored yet, in batches. Returns null if all are stored, or the time until the
-   * queue's enqueue rate limit accepts more.
+   * Stores the sub-jobs that are not stored yet, for as long as `requireWanted` does not throw. Returns null if all are
+   * stored, or the time until the queue's enqueue rate limit accepts more.
    */
-  enqueue(call: StoredCall, isResumed: boolean, beforeBatch: BeforeBatch): Promise<number | null>
+  enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null>
   /** Call it after `enqueue`. Returns true if a `ctx.ask` has closed a cycle. Any other deadlock is logged. */
   checkDeadlock(call: StoredCall): Promise<boolean>
 }
@@ -54,6 +53,3 @@ export interface SubJobService {
   /** Reads the outcome of a call whose signal has arrived. `failedId` is the value of the signal. */
   readOutcome(call: StoredCall, method: InvokeMethod, failedId: JobId | undefined): Promise<CallOutcome>
 }
-
-/** Throws if a batch of sub-jobs is no longer wanted. Otherwise returns how a full store treats it. */
-export type BeforeBatch = (jobs: readonly JobDefinition[]) => WhenFull

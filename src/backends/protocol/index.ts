@@ -60,6 +60,10 @@ export interface FullStoreRule {
   readonly whenFull?: WhenFull | undefined
 }
 
+/** For a write from outside a handler that lets a stored job continue, such as a signal. */
+export const alwaysIfSmall = ({ length }: { readonly length: number }): FullStoreRule =>
+  length <= SMALL_WRITE_BYTES ? { whenFull: 'always' } : {}
+
 export type MessageType = keyof BackendProtocol
 export type Request<T extends MessageType> = BackendProtocol[T]['request'] & LockWait & FullStoreRule
 export type Reply<T extends MessageType> = BackendProtocol[T]['reply']

@@ -1,9 +1,9 @@
 /** Sends events, directly or in the application's transaction. */
 
 import { encodeValue } from '../../backends/codec.ts'
-import type { EnqueueResult, WhenFull } from '../../backends/protocol/index.ts'
+import type { EnqueueResult } from '../../backends/protocol/index.ts'
 import { delay, type Timers } from '../../core/clock.ts'
-import type { JobId } from '../../core/job.ts'
+import type { Caller, JobId } from '../../core/job.ts'
 import {
   type EventDefinition,
   type EventKey,
@@ -18,6 +18,7 @@ import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { prepareJob, toTarget } from '../jobs/enqueue.ts'
 import { accepted } from '../jobs/enqueue-errors.ts'
 import { type EnqueueTxContext, enqueueTx, throughTransaction } from '../jobs/enqueue-tx.ts'
+import type { Overdraft } from '../jobs/overdraft.ts'
 import { asUndelivered, type EventDelivery } from './event-delivery.ts'
 
 /** The event methods of a client. */
@@ -42,6 +43,7 @@ export interface EventClient {
 
 interface EventSenderContext extends EnqueueTxContext {
   readonly timers: Timers
+  readonly overdraft: Overdraft
 }
 
 /** Not every database library reports its commit, so the sender checks for it. Workers cover any later commit. */
@@ -63,9 +65,10 @@ export class EventSender {
     sendEventTx: (transaction, event, key, ...[value]) => this.#sendTx(transaction, event, key, value),
   }
 
-  async send({ job, input, options }: EventRequest, whenFull?: WhenFull): Promise<SentEvent> {
+  async send({ job, input, options }: EventRequest, caller?: Caller): Promise<SentEvent> {
     const { backend, definition } = this.#context
     const payload = encodeValue(input, 'value', definition.payloadBytesMax)
+    const whenFull = caller && this.#context.overdraft.ruleForEvent(caller, payload)
     for (;;) {
       const jobs = [asUndelivered({ ...prepareJob(toTarget(job), null, options, definition), payload })]
       const sent = toSent((await backend.ask('job.enqueue', { jobs, whenFull })).results[0] as EnqueueResult)

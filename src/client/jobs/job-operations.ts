@@ -4,9 +4,10 @@
  */
 
 import { loadField } from '../../actors/kernel/blobs.ts'
-import type { EnqueueResult, StoredJob, WhenFull } from '../../backends/protocol/index.ts'
+import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import type { Caller } from '../../core/job.ts'
 import { type AttemptRecord, isTerminal, type JobDefinition, type JobDetail, type JobId } from '../../core/job.ts'
 import { LIMITS, parseFlag, parseQueueName, parseText, refuseUnknown } from '../../core/options/config.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
@@ -38,10 +39,12 @@ import { createHandle, type JobHandle, parseResultTimeout, type ResultOptions } 
 import { isJobId } from './job-id.ts'
 import { type LogOptions, parseLogQuery, toLogLine } from './job-logs.ts'
 import { toDetail, toRecord } from './job-record.ts'
+import type { Overdraft } from './overdraft.ts'
 import { buildReplay } from './replay.ts'
 import { readLatestReplay } from './replay-links.ts'
 
 export interface JobOperationsContext extends EnqueueManyContext, ResumeContext {
+  readonly overdraft: Overdraft
   readonly subJobTree: SubJobTree
   readonly results: ResultWaiters
   readonly feeds: ProgressFeeds
@@ -83,18 +86,14 @@ export class JobOperations {
     job: JobContract | string,
     input: unknown,
     options: EnqueueOptions = {},
-    fromHandler?: { readonly middleware: readonly Middleware[] | undefined; readonly whenFull: WhenFull },
+    workerMiddleware?: readonly Middleware[],
+    caller?: Caller,
   ): Promise<JobHandle> {
     this.#context.backend.requireCapacity()
     const target = toTarget(job)
-    const definition = prepareJob(
-      target,
-      input,
-      options,
-      addMiddleware(this.#context.definition, fromHandler?.middleware),
-    )
+    const definition = prepareJob(target, input, options, addMiddleware(this.#context.definition, workerMiddleware))
     const validation = validateJob(target, definition)
-    const store = () => this.#storeTraced(definition, false, job, fromHandler?.whenFull)
+    const store = () => this.#storeTraced(definition, false, job, caller)
     if (definition.sequence !== undefined) return await this.#context.callOrder.send(definition, validation, store)
     if (validation !== undefined) await validation
     return await store()
@@ -105,11 +104,11 @@ export class JobOperations {
     definition: JobDefinition,
     resend = false,
     job?: JobContract | string,
-    whenFull?: WhenFull,
+    caller?: Caller,
   ): Promise<JobHandle> {
     const tracer = this.#context.spans.on
-    if (tracer === null) return this.#storeJob(definition, resend, job, whenFull)
-    return tracer.enqueue([definition], ([traced = definition]) => this.#storeJob(traced, resend, job, whenFull))
+    if (tracer === null) return this.#storeJob(definition, resend, job, caller)
+    return tracer.enqueue([definition], ([traced = definition]) => this.#storeJob(traced, resend, job, caller))
   }
 
   /**
@@ -120,15 +119,16 @@ export class JobOperations {
     definition: JobDefinition,
     resend: boolean,
     job?: JobContract | string,
-    whenFull?: WhenFull,
+    caller?: Caller,
   ): Promise<JobHandle> {
-    const { backend, dependencyResolver } = this.#context
+    const { backend, dependencyResolver, overdraft } = this.#context
     let jobs: readonly JobDefinition[] = [definition]
     if (definition.after !== undefined) {
       requireIds(definition)
       jobs = await registerWithParents([withParents(definition)], this.#context)
     }
-    const { results } = await backend.ask('job.enqueue', { jobs, resend, whenFull })
+    const request = { jobs, resend }
+    const { results } = await (caller ? overdraft.enqueue(request, caller) : backend.ask('job.enqueue', request))
     // @guard enqueue-checks-finished-parents
     if (definition.after !== undefined) dependencyResolver.checkParents(dependenciesOf(jobs))
     return this.#toHandle(results[0], job)

@@ -4,7 +4,13 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadEach } from '../../actors/kernel/blobs.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
-import { type NewSignal, SIGNALS_MAX, type SignalOutcome, type StoredJob } from '../../backends/protocol/index.ts'
+import {
+  alwaysIfSmall,
+  type NewSignal,
+  SIGNALS_MAX,
+  type SignalOutcome,
+  type StoredJob,
+} from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
 import { LIMITS, parseText, refuseUnknown } from '../../core/options/config.ts'
@@ -117,7 +123,7 @@ async function sendSignal(signal: NewSignal, backend: BackendActor): Promise<Fin
 }
 
 const storeSignal = async (signal: NewSignal, backend: BackendActor): Promise<SignalOutcome> =>
-  (await backend.ask('job.signal', { signals: [signal] })).outcomes[0] ?? 'not_found'
+  (await backend.ask('job.signal', { signals: [signal], ...alwaysIfSmall(signal.value) })).outcomes[0] ?? 'not_found'
 
 /** Handles a signal to a finished job under which no replay is recorded. */
 async function keepForReplay(signal: NewSignal, backend: BackendActor): Promise<SignalOutcome> {

@@ -173,7 +173,8 @@ async function deadLetterEvent(
     payloadBytesMax: definition.payloadBytesMax + ENVELOPE_BYTES,
   }
   const job = prepareJob(toTarget(contract), toStreamEvent(event, null), options, envelopeDefinition)
-  const { results } = await backend.ask('job.enqueue', { jobs: [job], resend: false })
+  // Like the error of a job, this must be stored on a full server too, or the event would block its partition.
+  const { results } = await backend.ask('job.enqueue', { jobs: [job], resend: false, whenFull: 'always' })
   const [result] = results.map(accepted)
   const id = result?.id ?? job.id
   if (result !== undefined && isTerminal(result.state)) return id

@@ -3,9 +3,9 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readHolder } from '../../actors/streams/lease.ts'
 import { decodeForDisplay, decodeValue } from '../../backends/codec.ts'
-import type { WhenFull } from '../../backends/protocol/index.ts'
 import { FEED, type Stream } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import type { Caller } from '../../core/job.ts'
 import { LIMITS, parseFlag, parseInteger, parseName, refuseUnknown } from '../../core/options/config.ts'
 import { parseDuration } from '../../core/time/duration.ts'
 import { checkInput } from '../../definitions/input-validation.ts'
@@ -26,6 +26,7 @@ import {
 } from '../../definitions/stream.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { withEntryIndex } from '../jobs/enqueue-errors.ts'
+import type { Overdraft } from '../jobs/overdraft.ts'
 import { publishTx } from './publish-tx.ts'
 import type { DeleteStreamOptions, EventStream, PruneOptions, ReadOptions, StreamClient } from './stream-client.ts'
 import type { StreamConsumers } from './stream-consumers.ts'
@@ -50,10 +51,12 @@ interface TypedStream {
 
 export class StreamOperations {
   readonly #context: StreamContext
+  readonly #overdraft: Overdraft
   /** Caches streams by name and options, so that calling `hf.stream()` repeatedly is cheap. */
   readonly #opened = new Map<string, OpenedStream>()
 
-  constructor(context: StreamContext) {
+  constructor(context: StreamContext & { readonly overdraft: Overdraft }) {
+    this.#overdraft = context.overdraft
     this.#context = context
   }
 
@@ -95,13 +98,8 @@ export class StreamOperations {
   }
 
   /** Implements `ctx.publish`. */
-  async publish(
-    stream: string,
-    event: NewStreamEvent,
-    options?: PublishOptions,
-    whenFull?: WhenFull,
-  ): Promise<EventPlace> {
-    return this.#publish({ log: this.#open(stream, {}).log }, event, options, whenFull)
+  async publish(stream: string, event: NewStreamEvent, options?: PublishOptions, caller?: Caller): Promise<EventPlace> {
+    return this.#publish({ log: this.#open(stream, {}).log }, event, options, caller)
   }
 
   /** Errors are thrown inside a synchronous transaction, and are rejections otherwise. */
@@ -125,15 +123,11 @@ export class StreamOperations {
     return prepareEvent({ ...event, ...options }, this.#context.payloadBytesMax)
   }
 
-  async #publish(
-    { log, schemas }: TypedStream,
-    event: NewStreamEvent,
-    options: PublishOptions = {},
-    whenFull?: WhenFull,
-  ) {
+  async #publish({ log, schemas }: TypedStream, event: NewStreamEvent, options: PublishOptions = {}, caller?: Caller) {
     const prepared = this.#prepare(log, event, options)
     const validation = checkEvent(schemas, prepared)
     if (validation !== undefined) await validation
+    const whenFull = caller && this.#overdraft.ruleForEvent(caller, prepared.payload)
     return firstPosition(await log.publish([prepared], whenFull))
   }
 

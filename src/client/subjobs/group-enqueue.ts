@@ -9,7 +9,7 @@ import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { traced } from '../../actors/kernel/spans.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
-import type { BeforeBatch, PreparedSubJobs, SubJobRequest } from '../../actors/steps/sub-job-service.ts'
+import type { PreparedSubJobs, SubJobRequest } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
@@ -34,12 +34,14 @@ import {
 } from '../jobs/enqueue.ts'
 import { requireAccepted } from '../jobs/enqueue-errors.ts'
 import type { EnqueueManyContext } from '../jobs/enqueue-many.ts'
+import type { Overdraft } from '../jobs/overdraft.ts'
 import { rejectInvokeCycle } from './invoke-cycle.ts'
 import { findDeadlock, warnOfInvokeDeadlock } from './invoke-deadlock.ts'
 
 export interface GroupEnqueueContext
   extends Pick<EnqueueManyContext, 'backend' | 'definition' | 'checkTopics' | 'spans'> {
   readonly warn: Warn
+  readonly overdraft: Overdraft
 }
 
 const isAvailable = (option: string): boolean => !UNAVAILABLE_OPTIONS.includes(option)
@@ -119,10 +121,10 @@ export class GroupEnqueue implements PreparedSubJobs {
     this.#mayDeadlock = await rejectInvokeCycle(call, backend, warn)
   }
 
-  async enqueue(call: StoredCall, isResumed: boolean, beforeBatch: BeforeBatch): Promise<number | null> {
+  async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {
     this.#remaining ??= isResumed ? await this.#withoutStored(this.#build(call)) : this.#build(call)
     if (this.#remaining.length === 0) return null
-    return await traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, beforeBatch))
+    return await traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
   }
 
   async checkDeadlock({ group }: StoredCall): Promise<boolean> {
@@ -184,12 +186,12 @@ export class GroupEnqueue implements PreparedSubJobs {
     return jobs.filter(({ id }) => states.get(id) === null)
   }
 
-  async #store(allJobs: readonly JobDefinition[], beforeBatch: BeforeBatch): Promise<number | null> {
-    const { backend } = this.#context
+  async #store(allJobs: readonly JobDefinition[], requireWanted: () => void): Promise<number | null> {
+    const { backend, overdraft } = this.#context
     for (const jobs of chunksOf(allJobs, weightOf, { size: backend.backend.limits.enqueueJobs })) {
-      const whenFull = beforeBatch(jobs)
+      requireWanted()
       // Even a first try can arrive after a later run of the caller has stored the same jobs, so it counts as a resend.
-      const { results } = await backend.ask('job.enqueue', { jobs, resend: true, whenFull })
+      const { results } = await overdraft.enqueue({ jobs, resend: true })
       const refused = results.filter((result) => result.outcome === 'refused')
       if (refused.length === 0) requireAccepted(results)
       this.#remaining = (this.#remaining ?? []).filter(

@@ -13,16 +13,21 @@ afterEach(() => stage.clear())
 const flow = defineJob<string>('flow', { retry: retry.none() })
 const echo = defineJob<unknown>('echo')
 const echoing = handle(echo, (input) => input)
+const measure = defineJob<string>('measure')
+const measuring = handle(measure, (input) => input.length)
 const paid = defineEvent<number>('paid')
 const api = defineLimit('api', [{ limit: 100, per: '1s' }])
-const LARGE = 'x'.repeat(20_000)
+const LARGE = 'x'.repeat(100_000)
+/** More than one call may add beyond the reserve. */
+const HUGE = Array.from({ length: 25 }, () => LARGE)
 /** The data of another application, so that deleting history cannot make room. */
-const FOREIGN_BYTES = 100_000_000
+const FOREIGN_BYTES = 200_000_000
 const USED_SHARE = { withReserve: 1.02, withoutReserve: 1.5 }
 
 type Calls = Record<string, readonly [(ctx: JobContext) => unknown, expected: unknown]>
 
-const ALWAYS: Calls = {
+const CALLS: Calls = {
+  receiveEvent: [(ctx) => ctx.waitForEvent(paid, 'order', { timeout: '1h' }), 7],
   step: [(ctx) => ctx.step('step', () => 1), 1],
   sleep: [(ctx) => ctx.sleep('sleep', 1_100), undefined],
   progress: [(ctx) => ctx.progress(1), undefined],
@@ -39,22 +44,18 @@ const ALWAYS: Calls = {
   race: [(ctx) => ctx.race([() => ctx.invoke('call', echo, 1), () => ctx.sleep('sleep', '1h')]), 1],
   twoInvokes: [(ctx) => Promise.all([ctx.invoke('a', echo, 1), ctx.invoke('b', echo, 2)]), [1, 2]],
   ask: [(ctx) => ctx.ask('ask', notes, ctx.jobId, 'add', 1), 1],
-}
-const POSTPONED: Calls = {
   largeInvoke: [(ctx) => ctx.invoke('call', echo, LARGE), LARGE],
   detached: [(ctx) => void ctx.invoke('call', echo, 1, { detached: true }), undefined],
-}
-const REJECTED: Calls = {
   enqueue: [async (ctx) => (await ctx.enqueue(echo, 1)).deduplicated, false],
-  enqueueInSequence: [async (ctx) => (await ctx.enqueue(echo, 1, { sequence: 'key' })).deduplicated, false],
   publish: [async (ctx) => void (await ctx.publish('log', 'line', 1)), undefined],
   sendEvent: [async (ctx) => void (await ctx.sendEvent(paid, 'order', 7)), undefined],
 }
 const ALL: Calls = {
-  receiveEvent: [(ctx) => ctx.waitForEvent(paid, 'order', { timeout: '1h' }), 7],
-  ...{ ...ALWAYS, ...POSTPONED, ...REJECTED },
+  ...CALLS,
+  hugeInvoke: [async (ctx) => (await ctx.invokeMany('call', measure, HUGE)).length, HUGE.length],
+  enqueueInSequence: [async (ctx) => (await ctx.enqueue(echo, 1, { sequence: 'key' })).deduplicated, false],
 }
-const handlers = [handle(flow, (name, ctx) => ALL[name]?.[0](ctx)), echoing, notesHandler]
+const handlers = [handle(flow, (name, ctx) => ALL[name]?.[0](ctx)), echoing, measuring, notesHandler]
 
 /** Enqueues the flows and then one plain job, and fills the server. With this call deadline, a retry blocks its slot. */
 async function fullServer(names: readonly string[], usedShare: number) {
@@ -77,7 +78,7 @@ const drained = (hf: Holdfast) =>
 
 it.each([
   ['every call within the reserve', ALL, USED_SHARE.withReserve],
-  ['the small calls beyond the reserve', ALWAYS, USED_SHARE.withoutReserve],
+  ['the small calls beyond the reserve', CALLS, USED_SHARE.withoutReserve],
 ])('completes %s, and still refuses producers', async (_, calls, usedShare) => {
   // A second job finds the records that the first has created, such as the wait list of an event.
   const names = Object.keys(calls).flatMap((name) => [name, name])
@@ -90,16 +91,39 @@ it.each([
 })
 
 it('frees the slot of a refused job, and continues its sub-jobs when there is room', async () => {
-  const names = Object.keys({ ...POSTPONED, ...REJECTED })
-  const { server, hf, jobs, plain } = await fullServer(names, USED_SHARE.withoutReserve)
+  const { server, hf, jobs, plain } = await fullServer(['hugeInvoke', 'enqueueInSequence'], USED_SHARE.withoutReserve)
   await hf.worker({ handlers, concurrency: 1 })
   await plain.result()
-  for (const job of jobs.slice(2)) expect(String(await rejection(job.result()))).toContain('maxmemory')
-  expect((await hf.stats()).total).toBe(names.length + 1)
+  expect(String(await rejection(jobs[1].result()))).toContain('maxmemory')
+  expect((await hf.stats()).total).toBe(3)
   await server.command('DEL', 'foreign')
+  expect(await jobs[0].result()).toBe(HUGE.length)
+  expect((await hf.stats()).total).toBe(3 + HUGE.length)
+})
+
+it('drains a backlog of jobs that each enqueue their successor, without a failed attempt', async () => {
+  const { hf } = await fullServer(Array(60).fill(LARGE), USED_SHARE.withoutReserve)
+  await hf.worker({ handlers: [handle(flow, (input, ctx) => ctx.enqueue(measure, input)), measuring, echoing] })
   await drained(hf)
-  expect(await Promise.all(jobs.slice(0, 2).map((job) => job.result()))).toEqual([LARGE, undefined])
-  expect((await hf.stats()).total).toBe(names.length + 3)
+  expect((await hf.stats()).counts).toMatchObject({ completed: 121, dlq: 0 })
+})
+
+it('expands a backlog of callers a few at a time', async () => {
+  const { hf, plain } = await fullServer(Array(3).fill('fan-out'), USED_SHARE.withoutReserve)
+  const caller = handle(flow, (_, ctx) => ctx.invokeMany('call', measure, [LARGE, LARGE], { queue: 'other' }))
+  await hf.worker({ handlers: [caller, echoing], concurrency: 1 })
+  await plain.result()
+  expect((await hf.stats('other')).total).toBe(4)
+  await hf.worker({ handlers: [measuring], queues: ['other'] })
+  await drained(hf)
+  expect((await hf.stats()).counts).toMatchObject({ completed: 10, dlq: 0 })
+})
+
+it('delivers a signal from outside', async () => {
+  const { hf, jobs } = await fullServer(['approval'], USED_SHARE.withoutReserve)
+  await hf.worker({ handlers: [handle(flow, (_, ctx) => ctx.waitFor('approved', { timeout: '1h' }))] })
+  await hf.signal(jobs[0].id, 'approved', 'yes')
+  expect(await jobs[0].result()).toBe('yes')
 })
 
 it('lets a step finish before it postpones the call beside it', async () => {
@@ -107,22 +131,21 @@ it('lets a step finish before it postpones the call beside it', async () => {
   const refused = gate()
   let charges = 0
   const charge = () => refused.passed.then(() => ++charges)
-  const handler = handle(flow, (_, ctx) => Promise.all([ctx.step('charge', charge), ctx.invoke('call', echo, LARGE)]))
-  await hf.worker({ handlers: [handler, echoing], concurrency: 1 })
+  const handler = handle(flow, (_, ctx) => Promise.all([ctx.step('charge', charge), ALL.hugeInvoke[0](ctx)]))
+  await hf.worker({ handlers: [handler, echoing, measuring], concurrency: 1 })
   const refusals = async () => /errorstat_OOM:count=(\d+)/.exec(String(await server.command('INFO', 'errorstats')))?.[1]
-  await eventually(async (see) => Number(see(await refusals())) >= 8, 'the refusals')
+  await eventually(async (see) => Number(see(await refusals())) >= 30, 'the refusals')
   refused.open()
   await plain.result()
   await server.command('DEL', 'foreign')
   await hf.retryNow(jobs[0]?.id ?? '')
-  expect(await jobs[0]?.result()).toEqual([1, LARGE])
+  expect(await jobs[0]?.result()).toEqual([1, HUGE.length])
 })
 
 it('stops jobs that keep adding jobs at the end of the reserve', async () => {
   const { hf, usedShare } = await fullServer(['seed'], USED_SHARE.withReserve)
-  const crawler = handle(flow, (_, ctx) => Promise.all([1, 2, 3].map(() => ctx.enqueue(flow, LARGE.repeat(5)))))
-  const worker = await hf.worker({ handlers: [crawler] })
-  await eventually(async (see) => see((await hf.stats()).counts).dlq >= 10, 'the refusals')
-  await worker.stop()
+  const crawler = handle(flow, (_, ctx) => Promise.all([1, 2, 3].map(() => ctx.enqueue(flow, LARGE))))
+  await hf.worker({ handlers: [crawler, echoing] })
+  await drained(hf)
   expect(await usedShare()).toBeLessThan(1.15)
 })
