@@ -47,14 +47,13 @@ export class SharedRetention {
     const limits: [string, StateCounts][] = []
     const types: [string, readonly string[]][] = []
     for (const [queue, workers] of this.#withOwnQueues(await this.#readWorkers())) {
-      const isOwn = this.#ownQueues.has(queue)
+      const isOwn = this.#served.has(queue)
       const settings = [...workers.map(({ retentionCounts }) => retentionCounts), ...(isOwn ? [this.#counts] : [])]
       const highest = (state: TerminalState): number | null =>
         highestLimit(settings.map((each) => countsIn(each, queue)?.[state]))
       const counts = { completed: highest('completed'), cancelled: highest('cancelled'), dlq: highest('dlq') }
       if (!isLimited(counts)) continue
       limits.push([queue, counts])
-      if (isOwn && !this.#served.has(queue)) continue
       // Other types may belong to a service that shares the queue, and whose workers are down.
       const handled = workers
         .filter(isLive)
@@ -82,13 +81,8 @@ export class SharedRetention {
     return { ...raiseAges(own, [DEFAULT_AGES]), queues, lanes: queues }
   }
 
-  /** A client without workers has only the queues that its retention names. */
-  get #ownQueues(): ReadonlyMap<string, unknown> {
-    return this.#served.size > 0 ? this.#served : this.own.queues
-  }
-
   #withOwnQueues(workers: WorkersByQueue): WorkersByQueue {
-    return new Map([...[...this.#ownQueues.keys()].map((queue) => [queue, []] as const), ...workers])
+    return new Map([...[...this.#served.keys()].map((queue) => [queue, []] as const), ...workers])
   }
 
   async #readWorkers(): Promise<WorkersByQueue> {

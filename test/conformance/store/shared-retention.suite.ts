@@ -57,10 +57,10 @@ export function sharedRetentionSuite({ harness }: SuiteContext): void {
       expect(await mail.maintain()).toMatchObject({ pruned: 6 })
     })
 
-    it('of a client without workers applies to the queues that it names', async () => {
+    it('of a client without workers deletes nothing, even in a queue that it names', async () => {
       await finish(await harness().connect(), 'mail')
       const admin = await harness().connect({ retention: { queues: { default: keeping(1).retention } } })
-      expect(await admin.maintain()).toMatchObject({ pruned: 6 })
+      expect(await admin.maintain()).toMatchObject({ pruned: 0 })
     })
   })
 
