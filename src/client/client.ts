@@ -273,7 +273,7 @@ export interface Holdfast
   /**
    * Runs jobs until no job is ready, and returns the number of jobs started. Does not wait for delayed jobs or retries
    * that are not due. Rejects with INTERNAL if so many handlers are stuck that the worker stops claiming jobs (see
-   * `worker.lostSlots`). Ends with any overdue maintenance, for up to 5 s, or as long as the run took, up to a minute.
+   * `worker.lostSlots`). Also does any overdue maintenance, which adds up to 5 s.
    */
   runUntilEmpty<Context = AppContext, Keys extends PropertyKey = never>(
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
@@ -520,10 +520,7 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     worker: async (options: AnyWorkerOptions) => (await startWorker(options, false)).worker,
     runUntilEmpty: async (options: AnyWorkerOptions) => {
       const { runtime, worker } = await startWorker(options, true)
-      const startedAt = engine.clock.monotonic()
-      const becameIdle = await runtime.whenIdle()
-      // Maintenance needs the worker's definitions for the jobs that it dead-letters.
-      if (becameIdle) await services.runMaintenance.after(runtime.published, engine.clock.monotonic() - startedAt)
+      const becameIdle = await services.runMaintenance.accompany(runtime)
       await worker.stop()
       if (!becameIdle) throw runtime.fatal ?? closedError()
       return runtime.startedCount

@@ -1,5 +1,6 @@
-/** The maintenance at the end of `runUntilEmpty`, whose worker may not live until its first periodic maintenance. */
+/** The maintenance of `runUntilEmpty`, whose worker may not live until its first periodic maintenance. */
 import { sweepBriefly } from '../actors/maintenance/type-retention.ts'
+import type { RetentionCounts } from '../backends/protocol/index.ts'
 import { finishOrder } from '../backends/shared/retention.ts'
 import { succeedsWithin } from '../core/clock.ts'
 import type { HoldfastError } from '../core/errors.ts'
@@ -10,7 +11,15 @@ import type { Engine } from '../worker/engine.ts'
 import type { Publisher } from './hooks/worker-definitions.ts'
 import { maintainJobs, type StoreOperationsContext } from './store-operations.ts'
 
-const TIME_LIMIT_MIN_MS = 5_000
+/** The most time that maintenance adds to a run. */
+const TIME_LIMIT_MS = 5_000
+/** A count reads its whole surplus before it deletes any job, so a run lowers the count in growing steps. */
+const FIRST_STEP_JOBS = 5_000
+
+interface Run {
+  readonly published: Publisher
+  whenIdle(): Promise<boolean>
+}
 
 export class RunMaintenance {
   /** Wall-clock times by queue, because the monotonic clock may stop while a function's instance is frozen. */
@@ -18,18 +27,33 @@ export class RunMaintenance {
 
   constructor(private readonly context: StoreOperationsContext & Pick<Engine, 'timers'>) {}
 
-  /** Never rejects, because the run's jobs have finished, and the next run continues the work. */
-  async after(worker: Publisher, runMs: number): Promise<void> {
+  /** Resolves like `run.whenIdle`. A failed maintenance is only logged, because the next run continues the work. */
+  async accompany(run: Run): Promise<boolean> {
     const { clock, timers, warn } = this.context
     const onError = ({ code }: HoldfastError): void => {
       if (code !== 'CLOSED') warn({ code }, 'could not apply retention; the next run will try again')
     }
-    await sweepBriefly(this.context, worker).catch(onError)
-    // A longer run adds more jobs, so it needs more time to delete as many.
-    const limitMs = Math.min(Math.max(TIME_LIMIT_MIN_MS, runMs), DEFAULTS.maintainMs)
-    const endsAt = clock.monotonic() + limitMs
-    const work = this.#maintain(worker.queues, () => clock.monotonic() < endsAt)
-    await succeedsWithin(work.catch(onError), limitMs, timers)
+    let endsAt = Number.POSITIVE_INFINITY
+    let work: Promise<void> | undefined
+    const start = (): Promise<void> => {
+      work ??= this.#maintain(run.published.queues, () => clock.monotonic() < endsAt).catch(onError)
+      return work
+    }
+    // A longer run adds more jobs, so it maintains beside them and gets more time to delete as many.
+    const timer = timers.set(() => void start(), TIME_LIMIT_MS, true)
+    const isIdle = await run.whenIdle().finally(() => {
+      timers.clear(timer)
+      endsAt = clock.monotonic() + TIME_LIMIT_MS
+    })
+    if (!isIdle) return false
+    await sweepBriefly(this.context, run.published).catch(onError)
+    endsAt = clock.monotonic() + TIME_LIMIT_MS
+    if (!(await succeedsWithin(start(), TIME_LIMIT_MS, timers)))
+      warn(
+        { code: 'MAINTENANCE_UNFINISHED' },
+        'the maintenance of this run did not finish in time. If this repeats, call hf.maintain() after a run',
+      )
+    return true
   }
 
   async #maintain(queues: readonly string[], hasTime: () => boolean): Promise<void> {
@@ -40,13 +64,30 @@ export class RunMaintenance {
     for (const queue of unchecked) this.#checkedAt.set(queue, now)
     let isDone = false
     try {
-      if (await this.#isOverdue(unchecked, hasTime))
-        // Other services may also have only short runs, so a type without a live worker is not unknown.
-        await maintainJobs({ ...this.context, unknownTypeMs: null, fireSchedules: async () => 0 }, hasTime)
+      const isOverdue = await this.#isOverdue(unchecked, hasTime)
+      // Other services may also have only short runs, so a type without a live worker is not unknown.
+      const context = { ...this.context, unknownTypeMs: null, fireSchedules: async () => 0 }
+      for (const counts of isOverdue ? await this.#countSteps() : [])
+        if (hasTime()) await maintainJobs(context, counts, hasTime)
       isDone = hasTime()
     } finally {
       if (!isDone) for (const queue of unchecked) this.#checkedAt.delete(queue)
     }
+  }
+
+  async #countSteps(): Promise<readonly (RetentionCounts | undefined)[]> {
+    const { backend, sharedRetention } = this.context
+    const counts = sharedRetention.hasCounts ? await sharedRetention.counts() : undefined
+    if (counts === undefined) return [undefined]
+    const { queues } = await backend.ask('queue.stats', { queues: Object.keys(counts.queues) })
+    const steps: RetentionCounts[] = []
+    for (const { queue, counts: stored } of queues)
+      for (const state of TERMINAL_STATES) {
+        const target = counts.queues[queue]?.[state] ?? Number.POSITIVE_INFINITY
+        for (let deleted = FIRST_STEP_JOBS; stored[state] - deleted > target; deleted *= 2)
+          steps.push({ ...counts, queues: { [queue]: { ...counts.all, [state]: stored[state] - deleted } } })
+      }
+    return [...steps, counts]
   }
 
   /** True if a permanent worker would have maintained the store since one of the oldest jobs finished. */

@@ -7,7 +7,7 @@ import { repairClock } from '../actors/maintenance/clock-repair.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/maintenance/reaper.ts'
 import { sweepAllTypes } from '../actors/maintenance/type-retention.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
-import type { QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
+import type { RetentionCounts, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
@@ -192,8 +192,16 @@ async function stats(context: StoreOperationsContext, queue?: string): Promise<S
 /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
 async function maintain(context: StoreOperationsContext): Promise<Maintained> {
   const local = context.workers().map(({ published }) => published)
+  const { sharedRetention, warn } = context
+  const counts = await sharedRetention.counts()
+  if (counts === undefined && sharedRetention.hasCounts)
+    warn(
+      { code: 'RETENTION_COUNT_IGNORED' },
+      "maintain() applied no retention count, because a count applies only if all of a queue's workers have one",
+    )
   const maintained = await maintainJobs(
     context,
+    counts,
     () => true,
     () => sweepAllTypes(context, local),
   )
@@ -204,6 +212,7 @@ async function maintain(context: StoreOperationsContext): Promise<Maintained> {
 /** The part of maintenance that can stop when `hasTime` returns false. `expire` runs before jobs are deleted. */
 export async function maintainJobs(
   context: StoreOperationsContext,
+  counts: RetentionCounts | undefined,
   hasTime: () => boolean,
   expire?: () => Promise<void>,
 ): Promise<Maintained> {
@@ -235,7 +244,7 @@ export async function maintainJobs(
     },
   }
   await expire?.()
-  const maintained = await maintainStore(maintenance, await context.sharedRetention.counts(), hasTime)
+  const maintained = await maintainStore(maintenance, counts, hasTime)
   await Promise.all(hookTasks)
   const fired = await fireSchedules()
   // The archive's calls are not retried, so a brief outage must not fail the maintenance that is already done.

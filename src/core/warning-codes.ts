@@ -281,6 +281,12 @@ export const WARNINGS = {
     advice: 'Add `onError`. Call `actor.resume()` to run the promise again',
     repeat: EVERY_TIME,
   },
+  MAINTENANCE_UNFINISHED: {
+    action: 'watch',
+    meaning: 'The maintenance of `runUntilEmpty` did not finish within 5 s after the last job',
+    advice: 'If the warning repeats, call `hf.maintain()` after a run',
+    repeat: RATE_LIMITED,
+  },
   MESSAGE_KEY_REUSED: {
     action: 'fixCaller',
     meaning: 'A message or event was dropped, because one of another type has its idempotency key',
@@ -467,6 +473,12 @@ export const WARNINGS = {
     meaning:
       "A resume reuses steps that ran with the old input or an entity's earlier state, or after a failed step that now runs again",
     advice: 'If their results depend on that, cancel the replay and use `fromStep`',
+    repeat: RATE_LIMITED,
+  },
+  RETENTION_COUNT_IGNORED: {
+    action: 'review',
+    meaning: '`hf.maintain()` did not apply the `count` of its client, because no queue has only workers with a count',
+    advice: 'Set the [retention](../guides/managing-jobs.md#retention) in every worker of the queue',
     repeat: RATE_LIMITED,
   },
   ROW_LOCKED: {

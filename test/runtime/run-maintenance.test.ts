@@ -22,3 +22,37 @@ test.each([false, true])('a run maintains once a minute, and for at most 5 s (th
   await run()
   expect(calls).toBe(1)
 })
+
+test('a long run maintains beside its jobs, and ends 5 s after them although the store hangs', async () => {
+  const calledAt: number[] = []
+  const { client, process, world, warnings } = virtualClient(
+    (store) => ({
+      call: (type, request) =>
+        type === 'store.maintain' ? new Promise(() => calledAt.push(world.time)) : store.call(type, request),
+    }),
+    { keepCompleted: 0, callDeadline: '1h' },
+  )
+  const slow = handle(defineJob('a'), () => new Promise((resolve) => process.set(() => resolve(1), 20_000)))
+  const startedAt = await settledAt(world, client.enqueue('a', 1))
+  await settledAt(world, client.runUntilEmpty({ handlers: [slow] }), 25_500)
+  expect(calledAt[0] - startedAt).toBeLessThan(6_000)
+  expect(warnings).toMatchObject([{ code: 'MAINTENANCE_UNFINISHED' }])
+})
+
+test('a run lowers a count in steps, so that a large surplus shrinks even if the time runs out', async () => {
+  const counts = new Set<unknown>()
+  const { client, world } = virtualClient(
+    (store) => ({
+      call(type, request) {
+        if (type === 'store.maintain') counts.add(request.retentionCounts?.queues.default?.completed)
+        return store.call(type, request)
+      },
+    }),
+    { retention: { completed: { count: 10 } } },
+  )
+  await settledAt(world, client.enqueueMany(Array.from({ length: 5_100 }, (_, input) => ({ job: 'a', input }))))
+  await settledAt(world, client.runUntilEmpty({ handlers }))
+  await world.run(world.time + 61_000, () => false)
+  await settledAt(world, client.runUntilEmpty({ handlers }))
+  expect([...counts]).toEqual([100, 10])
+})
