@@ -115,6 +115,18 @@ describe('an idle fleet', () => {
     },
   )
 
+  test('tries again after a round that could not make room', async () => {
+    let rounds = 0
+    const shortenHistory = async () => {
+      rounds += 1
+      return null
+    }
+    const fleet = newFleet({ archive: { isNearlyFull: async () => true, maintain: async () => {}, shortenHistory } })
+    await fleet.add()
+    await fleet.run(21_000)
+    expect(rounds).toBeGreaterThanOrEqual(4)
+  })
+
   test('sends only heartbeats from workers without a lock, and their size does not grow with the fleet', async () => {
     const bytesPerWorker = async (size: number): Promise<number> => {
       const fleet = newFleet()

@@ -23,6 +23,8 @@ export interface ArchiverContext extends Pick<ActorServices, 'backend' | 'clock'
 
 /** Compression gets this long to free memory before any job is deleted. */
 const ARCHIVE_FIRST_MS = 10_000
+/** A round that cannot make room may scan the whole history, so such rounds get only this share of the time. */
+const FUTILE_TIME_SHARE = 0.1
 
 /** Runs one round. Returns false if a server is still nearly full afterwards. */
 export async function maintainArchive(context: ArchiverContext, isActive = (): boolean => true): Promise<boolean> {
@@ -83,7 +85,7 @@ function isNeeded({ metadata, idempotencyKey, replayOf, sequence, ageMs }: OldJo
 /** The rounds of one worker. Its methods never reject, and do nothing while a round is running. */
 export class Archiver {
   #isRunning = false
-  #mayRunEarly = true
+  #nextEarlyRunAt = Number.NEGATIVE_INFINITY
 
   constructor(
     private readonly context: ArchiverContext,
@@ -93,17 +95,20 @@ export class Archiver {
   async run(): Promise<void> {
     if (this.#isRunning) return
     this.#isRunning = true
-    this.#mayRunEarly = await maintainArchive(this.context, this.isActive).catch((error: HoldfastError) => {
+    const { clock } = this.context
+    const startedAt = clock.monotonic()
+    const mayRepeat = await maintainArchive(this.context, this.isActive).catch((error: HoldfastError) => {
       const { code, message, retryable } = error
       if (this.isActive()) this.context.warn({ code }, `archiving failed and will be retried: ${message}`)
       return retryable
     })
+    this.#nextEarlyRunAt = mayRepeat ? startedAt : startedAt + (clock.monotonic() - startedAt) / FUTILE_TIME_SHARE
     this.#isRunning = false
   }
 
-  /** A busy server can fill up between two rounds. An early round is useless if the last one could not make room. */
+  /** A busy server can fill up between two rounds, and a draining backlog keeps adding jobs that may be deleted. */
   async runIfNearlyFull(): Promise<void> {
-    if (this.#isRunning || !this.#mayRunEarly) return
+    if (this.#isRunning || this.context.clock.monotonic() < this.#nextEarlyRunAt) return
     if (await this.context.backend.backend.archive?.isNearlyFull().catch(() => false)) await this.run()
   }
 }
