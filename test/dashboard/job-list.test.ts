@@ -30,7 +30,7 @@ async function fill(count: number): Promise<void> {
     Array.from({ length: count }, (_, index) => ({
       job: index % 100 === 0 ? 'rare' : 'usual',
       input: null,
-      options: { queue: index % 2 === 0 ? 'mail' : 'crm', metadata: { tenant: index % 10, note: `n${index}` } },
+      options: { queue: index % 2 === 0 ? 'mail' : 'crm', metadata: { tenant: index % 10, note: `no${index}` } },
     })),
   )
 }
@@ -43,7 +43,8 @@ describe('GET jobs', () => {
       [{ queue: 'mail' }, 225],
       [{ type: 'rare' }, 5],
       [{ 'meta.tenant': '3' }, 45],
-      [{ text: 'N44', queue: 'crm' }, 5],
+      // The search includes ids, which are random but never contain an O.
+      [{ text: 'NO44', queue: 'crm' }, 5],
       [{ state: 'queued,dlq', since: '1h' }, 450],
       [{ until: '1h' }, 0],
     ] as const) {
