@@ -73,7 +73,8 @@ export function describeProgress(progress: SubJobProgress): string {
   const counts = (['completed', 'running', 'waiting', 'failed'] as const)
     .filter((state) => progress[state] > 0)
     .map((state) => `${progress[state].toLocaleString('en-US')} ${state}`)
-  if (progress.waiting > 0 && progress.jobId === null) counts.push('not stored yet: check for a full store or an enqueueRate')
+  if (progress.waiting > 0 && progress.jobId === null)
+    counts.push('not stored yet: check for a full store or an enqueueRate')
   return `waiting for ${pluralize(progress.count, 'sub-job')} in step '${progress.step}' (${counts.join(', ')})`
 }
 

@@ -56,3 +56,12 @@ test('a run lowers a count in steps, so that a large surplus shrinks even if the
   await settledAt(world, client.runUntilEmpty({ handlers }))
   expect([...counts]).toEqual([100, 10])
 })
+
+test('maintain() warns only while it ignores the count of its client', async () => {
+  for (const hasRun of [false, true]) {
+    const { client, world, warnings } = virtualClient(() => ({}), { retention: { completed: { count: 10 } } })
+    if (hasRun) await settledAt(world, client.runUntilEmpty({ handlers }))
+    await settledAt(world, client.maintain())
+    expect(warnings.map(({ code }) => code)).toEqual(hasRun ? [] : ['RETENTION_COUNT_IGNORED'])
+  }
+})

@@ -96,6 +96,7 @@ it('frees the slot of a refused job, and continues its sub-jobs when there is ro
   await plain.result()
   expect(String(await rejection(jobs[1].result()))).toContain('maxmemory')
   expect((await hf.stats()).total).toBe(3)
+  await eventually(async () => (await hf.explain(jobs[0].id))?.summary.includes('full store'), 'the explanation')
   await server.command('DEL', 'foreign')
   expect(await jobs[0].result()).toBe(HUGE.length)
   expect((await hf.stats()).total).toBe(3 + HUGE.length)
