@@ -7,6 +7,8 @@ import { fileURLToPath } from 'node:url'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** Tests that check the version or the entry points read `package.json`, so it belongs to the product. */
 const PRODUCT = ['package.json', 'src', 'workers']
+/** This helper asserts nothing. Its version in 0.9.0 leaks a connection per test, which adds up in a shared process. */
+const THREAD_HOST = 'test/support/reuse/thread-host.mjs'
 const DEPENDENCIES = ['node_modules', 'test/optional/node_modules']
 
 /** @param {string} commit @param {string} folder */
@@ -31,6 +33,7 @@ export function installCurrentBuild(folder) {
     cpSync(join(ROOT, path), join(folder, path), { recursive: true })
   }
   cpSync(process.env.HOLDFAST_DIST ?? join(ROOT, 'dist'), join(folder, 'dist'), { recursive: true })
+  cpSync(join(ROOT, THREAD_HOST), join(folder, THREAD_HOST))
   for (const path of DEPENDENCIES) if (existsSync(join(ROOT, path))) symlinkSync(join(ROOT, path), join(folder, path))
 }
 

@@ -9,23 +9,27 @@ const parent = threads.parentPort
 const exitThread = process.exit.bind(process)
 const realSetTimeout = globalThis.setTimeout
 let runs = 0
+const timers = new Set()
+let hasTimerFired = false
+
+// Installed once for all runs, because Holdfast keeps the function that it finds when it loads.
+globalThis.setTimeout = (callback, ...rest) => {
+  const timer = realSetTimeout(
+    (...args) => {
+      hasTimerFired = true
+      timers.delete(timer)
+      callback(...args)
+    },
+    ...rest,
+  )
+  timers.add(timer)
+  return timer
+}
 
 parent.on('message', async ({ entry, data, port }) => {
-  const timers = new Set()
-  let hasTimerFired = false
+  timers.clear()
+  hasTimerFired = false
   let isConnected = false
-  globalThis.setTimeout = (callback, ...rest) => {
-    const timer = realSetTimeout(
-      (...args) => {
-        hasTimerFired = true
-        timers.delete(timer)
-        callback(...args)
-      },
-      ...rest,
-    )
-    timers.add(timer)
-    return timer
-  }
   const post = port.postMessage.bind(port)
   port.postMessage = (message) => {
     isConnected ||= message.kind === 'ready'
