@@ -27,6 +27,8 @@ import type { SuiteContext } from '../harness.ts'
 
 const MODULE = new URL('../../support/handlers/conformance.mjs', import.meta.url)
 const isolated = defineJob<unknown>('isolated', { queue: 'mixed', retry: retry.none() })
+/** A handler must reach its native call within the grace period, and a large process is slow to start a program. */
+const BLOCKS = { killGrace: '2s' } as const
 
 export function slotsSuite({ harness }: SuiteContext): void {
   describe('slots', () => {
@@ -52,7 +54,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
 
     describe('threads blocked in native calls', () => {
       it('are replaced up to the number of slots, after which the worker claims nothing until one exits', async () => {
-        const worker = await start([inThread(isolated, MODULE)], { concurrency: 2 })
+        const worker = await start([inThread(isolated, MODULE)], { concurrency: 2, ...BLOCKS })
         const [lost, recovered] = [eventsOf(worker, 'slotLost'), eventsOf(worker, 'slotRecovered')]
         const first = await sleeper('first', 100)
         await eventually(() => worker.lostSlots === 1, 'a slot is lost')
@@ -91,7 +93,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
       const inputs = files.map((file) => ({ act: 'sleep', file, seconds: 120 }))
       await hf.enqueueMany(inputs.map((input) => ({ job: isolated, input, options })))
       try {
-        const running = hf.runUntilEmpty({ handlers: [inThread(isolated, MODULE)], concurrency: 2, killGrace: 50 })
+        const running = hf.runUntilEmpty({ handlers: [inThread(isolated, MODULE)], concurrency: 2, ...BLOCKS })
         const refusal = { code: 'INTERNAL', message: expect.stringMatching(/cannot be terminated/) }
         await expect(within(running, 'it gives up')).rejects.toMatchObject(refusal)
         // The first lost slot may have been reused once before the second was lost.
@@ -103,7 +105,7 @@ export function slotsSuite({ harness }: SuiteContext): void {
 
     describe('a handler process', () => {
       it('is killed in a native call after the grace period, without losing a slot', async () => {
-        const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })], { concurrency: 1 })
+        const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })], { concurrency: 1, ...BLOCKS })
         const lost = eventsOf(worker, 'slotLost')
         const { id } = await sleeper('one', 300)
         const next = await hf.enqueue(isolated, { act: 'echo', value: 'next' })
