@@ -121,6 +121,8 @@ export const describeEvents = sceneSuite<Saved>('events', (fixture, { ids, event
     const retention = { queues: { ranked: { completed: { count: 1 } } } }
     const limited = await holdfast.connect(store.url, { ...CLIENT_OPTIONS, retention, logger: silent })
     onTestFinished(() => limited.close())
+    // A count applies only to the queues that its client serves.
+    await limited.runUntilEmpty({ handlers: app.handlers, queues: ['ranked'] })
     await limited.maintain()
     expect((await hf.list({ queue: 'ranked' })).jobs).toMatchObject([{ id: ids['finished last'] }])
     expect(await store.miscounts([CLIENT_OPTIONS.namespace])).toEqual([])
