@@ -59,7 +59,7 @@ function step(name, args) {
 }
 
 /**
- * Starts a step at the lowest priority, so that it uses the CPU while the tests wait for timers and servers. The
+ * Starts a step at a low priority, so that it uses the CPU while the tests wait for timers and servers. The
  * returned function waits for the step, prints its output and counts its result.
  */
 function startInBackground(name, args) {
@@ -70,7 +70,7 @@ function startInBackground(name, args) {
       { cwd: root, maxBuffer: Number.POSITIVE_INFINITY },
       (error, stdout, stderr) => resolve({ isOk: error === null, output: stdout + (error?.message ?? stderr) }),
     )
-    if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_LOW)
+    if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
   })
   return async () => {
     console.log(`> ${name}`)
