@@ -105,7 +105,10 @@ export function slotsSuite({ harness }: SuiteContext): void {
 
     describe('a handler process', () => {
       it('is killed in a native call after the grace period, without losing a slot', async () => {
-        const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })], { concurrency: 1, ...BLOCKS })
+        const worker = await start([inThread(isolated, MODULE, { isolation: 'process' })], {
+          concurrency: 1,
+          ...BLOCKS,
+        })
         const lost = eventsOf(worker, 'slotLost')
         const { id } = await sleeper('one', 300)
         const next = await hf.enqueue(isolated, { act: 'echo', value: 'next' })
