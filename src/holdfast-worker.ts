@@ -3,6 +3,8 @@
  * `worker-file.ts`). No module imports this file, so a bundled application must add `holdfast/worker` as an entry
  * point.
  */
+import { workerData } from 'node:worker_threads'
+import { releaseLoadLock } from './core/load-lock.ts'
 import { importWithoutPool, type WorkerRole } from './worker-file.ts'
 
 const ENTRY_POINTS: Readonly<Record<WorkerRole, () => Promise<object>>> = {
@@ -18,6 +20,10 @@ const ENTRY_POINTS: Readonly<Record<WorkerRole, () => Promise<object>>> = {
 const [role = ''] = process.argv.splice(2, 1)
 const start = new Map<string, () => Promise<object>>(Object.entries(ENTRY_POINTS)).get(role)
 if (start === undefined) throw new Error('do not run this file directly: Holdfast starts it as a thread or process')
+
+// piscina loads this file with `require`, which has returned when the microtask runs.
+if (role === 'handler-worker' && workerData.holdfastLoadLock !== undefined)
+  queueMicrotask(() => releaseLoadLock(workerData.holdfastLoadLock))
 
 /** The task function of a handler thread. piscina awaits this promise. It resolves to undefined for the other roles. */
 export const onTask: Promise<unknown> = start().then((module) => Reflect.get(module, 'onTask'))

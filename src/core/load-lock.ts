@@ -7,19 +7,33 @@ import type { Worker } from 'node:worker_threads'
 const FREE = 0
 const LOADING = 1
 const STOPPING = 2
-/** How long an exiting process waits for a thread to finish loading. */
-const EXIT_WAIT_MS = 5_000
+/** How long a stop waits for a thread to finish loading. */
+const STOP_WAIT_MS = 5_000
 
 const liveLocks = new Set<Int32Array>()
 
 export const createLoadLock = (): Int32Array => new Int32Array(new SharedArrayBuffer(4))
+
+/** For a thread whose entry point is required by a library. The entry point must call `releaseLoadLock`. */
+export const createHeldLoadLock = (): Int32Array => createLoadLock().fill(LOADING)
+
+export function releaseLoadLock(lock: Int32Array): void {
+  Atomics.compareExchange(lock, 0, LOADING, FREE)
+  Atomics.notify(lock, 0)
+}
 
 /** Returns false while the thread is loading. Otherwise the thread is safe to stop, and loads nothing more. */
 export const forbidLoading = (lock: Int32Array): boolean => Atomics.compareExchange(lock, 0, FREE, STOPPING) !== LOADING
 
 function finishLoading(): void {
   for (const lock of liveLocks)
-    while (!forbidLoading(lock) && Atomics.wait(lock, 0, LOADING, EXIT_WAIT_MS) !== 'timed-out');
+    while (!forbidLoading(lock) && Atomics.wait(lock, 0, LOADING, STOP_WAIT_MS) !== 'timed-out');
+}
+
+/** Terminates the thread at once, or as soon as its current load has finished. */
+export async function terminateAfterLoad(thread: Worker, lock: Int32Array): Promise<void> {
+  while (!forbidLoading(lock) && (await Atomics.waitAsync(lock, 0, LOADING, STOP_WAIT_MS).value) !== 'timed-out');
+  await thread.terminate()
 }
 
 /** Makes the exit of this process wait for the thread's current load. */

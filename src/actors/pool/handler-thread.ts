@@ -13,6 +13,7 @@ import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
+import { createHeldLoadLock, guardExit, terminateAfterLoad } from '../../core/load-lock.ts'
 import { sendSignal } from '../../core/programs/kill-programs.ts'
 import { ownSession } from '../../core/programs/process-table.ts'
 import { RUNTIME } from '../../core/runtime.ts'
@@ -33,6 +34,7 @@ const REAP = { checks: 20, intervalMs: 5 }
 export class HandlerThread extends PoolMember {
   readonly #piscina: Piscina
   readonly #thread: Worker
+  readonly #loadLock = createHeldLoadLock()
   #port: MessagePort | null = null
   #onPort: () => void = () => undefined
   readonly #portArrived = new Promise<void>((resolve) => {
@@ -61,7 +63,7 @@ export class HandlerThread extends PoolMember {
       recordTiming: false,
       execArgv: inheritedFlags(),
       env,
-      workerData: this.data,
+      workerData: { ...this.data, holdfastLoadLock: this.#loadLock },
       ...resourceLimitsOf(options.isolation),
     })
     this.#piscina.on('message', (message: unknown) => this.#acceptPort(message)).on('error', () => undefined)
@@ -69,6 +71,7 @@ export class HandlerThread extends PoolMember {
       this.#command({ type: 'start' })
       return this.#piscina.threads[0] as Worker
     })
+    guardExit(this.#thread, this.#loadLock)
     this.#thread.on('error', (error) => {
       this.isEnding = true
       this.#exitFailure ??= toFailure(error)
@@ -126,7 +129,7 @@ export class HandlerThread extends PoolMember {
     if (checksLeft > 0 && killedPrograms.some((pid) => sendSignal(pid, 0)))
       this.options.timers.set(() => this.terminate(killedPrograms, isGraceful, checksLeft - 1), REAP.intervalMs)
     else if (isGraceful && this.programs.isUsed && this.#exitFailure === null) this.#exit()
-    else void this.#thread.terminate()
+    else void terminateAfterLoad(this.#thread, this.#loadLock)
   }
 
   /** Libraries close their browsers in exit listeners, which a terminated thread does not run. */
