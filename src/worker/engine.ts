@@ -6,15 +6,14 @@
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
-import { EntityService, type WriteObserver } from '../actors/entities/entity-service.ts'
+import { EntityService, type EraseJobs, type WriteObserver } from '../actors/entities/entity-service.ts'
+import type { LateHookService } from '../actors/hooks/worker-hooks.ts'
 import type { ActorServices } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import { type SpanSwitch, traced } from '../actors/kernel/spans.ts'
 import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
-import type { ReaperOptions } from '../actors/maintenance/reaper.ts'
 import type { SharedRetention } from '../actors/maintenance/shared-retention.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
-import type { Heartbeat } from '../backends/protocol/index.ts'
 import { captureContext, type InContext, timersIn } from '../core/async-context.ts'
 import type { JobDefinition, JobId } from '../core/job.ts'
 import type { Random } from '../core/random.ts'
@@ -70,15 +69,6 @@ export interface LogRetention {
   readonly level: LogLevel
 }
 
-/** Attaches the hooks of workers' job definitions to jobs that lack them. `client/hooks/late-hooks.ts` implements it. */
-export interface LateHookService extends Required<Pick<ReaperOptions, 'beforeExpiry'>> {
-  readonly beforeStart: AttemptEnvironment['attachHooks']
-  /** Enqueues the hooks of jobs that the store has dead-lettered because of their deadline. Never rejects. */
-  afterDeadline(ids: readonly JobId[]): Promise<void>
-  /** Warns about recent failures that should have run one of this worker's hooks. Never rejects. */
-  warnOfMissed(worker: Pick<Heartbeat, 'queues' | 'definitions'>): Promise<void>
-}
-
 /** The services and settings that a worker shares with its client. */
 export interface Engine extends ActorServices {
   readonly namespace: string
@@ -109,7 +99,7 @@ export interface Engine extends ActorServices {
   /** Builds the job of an entity's message, and runs the `enqueue` hooks of exactly this middleware. */
   readonly prepareMessage: (message: OutgoingMessage, middleware: readonly Middleware[]) => JobDefinition
   readonly limits: AttemptEnvironment['limits']
-  readonly eraseJobs: AttemptEnvironment['eraseJobs']
+  readonly eraseJobs: EraseJobs
   readonly stateWatches: WriteObserver
   readonly dependencyResolver: DependencyResolver
   readonly lateHooks: LateHookService

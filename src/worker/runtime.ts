@@ -7,7 +7,6 @@ import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import { newDeferred } from '../actors/attempt/attempt-updates.ts'
 import { DeduplicationCheck } from '../actors/attempt/deduplication-check.ts'
-import { FailedUploads } from '../actors/attempt/failed-uploads.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { LastProgressReader } from '../actors/attempt/last-progress.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
@@ -17,6 +16,7 @@ import { ShutdownSignal } from '../actors/attempt/shutdown-signal.ts'
 import { TempDirs } from '../actors/attempt/temp-dirs.ts'
 import { UnreadableJobs } from '../actors/attempt/unreadable-jobs.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
+import { FailedUploads } from '../actors/blobs/failed-uploads.ts'
 import { flushBriefly } from '../actors/dependencies/dependency-resolver.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
 import { POLL_FACTOR_MAX } from '../actors/dispatch/claim-timer.ts'
@@ -27,6 +27,7 @@ import { CLAIM_PAUSE_MS } from '../actors/dispatch/quarantine.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
 import { Shutdown } from '../actors/dispatch/shutdown.ts'
 import type { HeldMessages } from '../actors/entities/held-messages.ts'
+import { warnIfHookMayOverlap } from '../actors/hooks/worker-hooks.ts'
 import { Supervisor } from '../actors/kernel/supervisor.ts'
 import { CancelWatch } from '../actors/lease/cancel-watch.ts'
 import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
@@ -66,6 +67,7 @@ import { Fleet } from './fleet.ts'
 import { type IdleSweep, idleSweepsOf } from './idle-sweep.ts'
 import { WorkerPeerGroup } from './peer-group.ts'
 import { publishDefinitions, registerWorker } from './registration.ts'
+import { extensionsOf } from './services.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
 import { UsageReporter } from './usage-reporter.ts'
 import { WaitingSlots } from './waiting-slots.ts'
@@ -203,6 +205,7 @@ export class Runtime {
       mayClaim: () => this.mayClaim,
       onAcknowledged: (outcome, ackResult) => this.onAcknowledged(outcome, ackResult),
       onStoreTime,
+      extensions: extensionsOf(engine, env, this.failedUploads),
       onLost: (actor) => this.onLeaseLost(actor),
       onDeadlined: (ids) => this.onDeadlined(ids),
       onError: (error) => this.onCallFailed(error),
@@ -295,17 +298,15 @@ export class Runtime {
       tempDirs: this.tempDirs,
       limits: this.engine.limits,
       limitWaiters: { runs: new Set(), max: () => Math.ceil(this.currentStatus.concurrency / 2) },
-      eraseJobs: this.engine.eraseJobs,
       callbackUrls: this.engine.callbackUrls,
       eventService: this.engine.eventService,
-      attachHooks: (job, hooks) => this.engine.lateHooks.beforeStart(job, hooks),
+      onOutlived: (...args) => warnIfHookMayOverlap({ handlers, warn }, ...args),
       warnOnce,
       listBatchWorkers: () => this.fleet.listBatchWorkers(),
       entities: createEntityService(this.engine, settings),
       deduplication: new DeduplicationCheck(backend, clock, warnOnce),
       unreadSignals: new UnreadSignals(steps, meter, warn),
       unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
-      failedUploads: this.failedUploads,
       pauses: new RateLimitPauses({ backend, timers, warn, recall }),
       onActive: (job) => {
         if (this.events.has('active')) this.events.emit('active', runningFields(job, workerId))

@@ -1,26 +1,50 @@
 /**
  * Defines the view of an attempt that a handler's `ctx` and its steps need, and the helpers that they share for lost
- * leases, failure hooks and undecodable values. `JobActor` implements the view.
+ * leases and undecodable values. `JobActor` implements the view.
  */
 
-import type { ClaimedJob } from '../../backends/protocol/index.ts'
+import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import { isUnreadableError } from '../../backends/value/envelope.ts'
 import { HoldfastError } from '../../core/errors.ts'
-import { warnOfHookOverlap } from '../../core/hooks.ts'
+import type { Failure } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import type { Stopwatch } from '../../core/time/stopwatch.ts'
 import type { Resources } from '../../definitions/resources.ts'
 import type { AttemptEnvironment, Suspension } from './attempt.ts'
-import type { AttemptUpdates } from './attempt-updates.ts'
+import type { AttemptUpdates, UploadListener } from './attempt-updates.ts'
 import type { Activity } from './progress-watch.ts'
 
+/** Keeps slow transfers of values that are stored outside of the store from failing an attempt. */
+export interface Transfers extends UploadListener {
+  /** Runs while the attempt waits for a call and the client transfers a value. */
+  readonly waits: Stopwatch
+  /** Runs a `ctx` call that may upload values. */
+  send<T>(call: () => Promise<T>, isUrgent: boolean): Promise<T>
+  /** Returns the waiting time that has not been added to the timeout yet, in whole milliseconds. */
+  takeCredit(): number
+  onAbort(reason: HoldfastError): void
+  /** Called when the attempt is aborted or over, because the handler no longer waits for its upload. */
+  takeSlotBack(): void
+  /** Returns an ack that postpones the job if a transfer has caused the failure, and null otherwise. */
+  ackIfUnavailable(failure: Failure): Ack | null
+  /** Waits for the remaining live output. Resolves with false if it still needs an upload `killGrace` after an abort. */
+  waitForOutput(drained: Promise<void>): Promise<boolean>
+}
+
+/** Lets other jobs use the slot of a running handler. `LentSlots` implements it. */
+export interface SlotLender {
+  /** True while the slot of the attempt is lent. */
+  has(attempt: AttemptOwner): boolean
+  lend(attempt: AttemptOwner): void
+  /** Resolves when an attempt whose slot is lent has one again. */
+  waitForSlot(attempt: AttemptOwner): Promise<void>
+  /** Counts the attempt as running again, even if no slot is free. Does nothing unless its slot is lent. */
+  takeBack(attempt: AttemptOwner): void
+}
+
 export interface AttemptOwner {
-  /** Absent unless the client has a blob store. */
-  readonly blobs?: {
-    readonly waits: Stopwatch
-    /** See `AttemptBlobs.send`. */
-    send<T>(call: () => Promise<T>, isUrgent: boolean): Promise<T>
-  }
+  /** Absent if all values are in the store. */
+  readonly transfers?: Transfers
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   readonly isOver: boolean
@@ -58,15 +82,6 @@ export function leaseLost(job: ClaimedJob, reason: string): HoldfastError {
 
 /** Only a sub-job has a caller that can catch its error, so other jobs do not store the properties of their errors. */
 export const isSubJob = ({ job }: AttemptOwner): boolean => originOf(job.metadata)?.invokedBy !== undefined
-
-/**
- * Warns that code which outlives its attempt may overlap an `onDead` or `onCancelled` hook. A completed job runs
- * neither hook. A sub-job always warns, because it does not know its callers' hooks.
- */
-export function warnIfHookMayOverlap({ env, job }: AttemptOwner, cause: string, hasCompleted = false): void {
-  const { hooks = env.handlers.get(job)?.contract.hooks, invokedBy } = originOf(job.metadata) ?? {}
-  if (invokedBy !== undefined || (hooks !== undefined && !hasCompleted)) warnOfHookOverlap(job.id, cause, env.warn)
-}
 
 /**
  * Requeues the job with a delay if `error` means that this worker cannot decode a stored value. The attempt ends at

@@ -138,7 +138,7 @@ export interface UpdateOwner {
   mayWrite(updates: AttemptUpdates): boolean
 }
 
-/** `AttemptBlobs`, as the writer sees it. */
+/** The part of `Transfers` that the writer calls. */
 export interface UploadListener {
   onFailure(failure: UploadFailure): void
   onUpdateUploading(): void

@@ -9,10 +9,8 @@ import type { InContext } from '../../core/async-context.ts'
 import { withDeadline } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
-import type { HookTargets } from '../../core/hooks.ts'
 import type { Caller } from '../../core/job.ts'
 import { type Failure, failureClass, type Payload, type RetryPolicy, type SnoozeScope } from '../../core/job.ts'
-import type { FailureHooks } from '../../core/origin.ts'
 import { ownMetadata } from '../../core/origin.ts'
 import type { Random } from '../../core/random.ts'
 import type { Logger, LogLevel, Warn } from '../../core/telemetry.ts'
@@ -40,7 +38,6 @@ import type { UnreadSignals } from '../steps/unread-signals.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import type { DeduplicationCheck } from './deduplication-check.ts'
 import { crashLimit, retentionFor } from './definition-defaults.ts'
-import type { FailedUploads } from './failed-uploads.ts'
 import type { LastProgressReader } from './last-progress.ts'
 import type { Inspect } from './lifecycle.ts'
 import type { RateLimitPauses } from './rate-limit-pauses.ts'
@@ -90,13 +87,14 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   /** The runs that keep their slots during a short wait for a named limit, and how many may do so. */
   readonly limitWaiters: { readonly runs: Set<object>; readonly max: () => number }
   readonly unreadableJobs: UnreadableJobs
-  readonly failedUploads: FailedUploads
   readonly tempDirs: TempDirs
   readonly transaction: OpenTransaction | null
   /** Called once per attempt, just before its handler. */
   readonly onActive: (job: ClaimedJob) => void
   /** Called for each accepted progress value. */
   readonly onProgress: (job: ClaimedJob, progress: Payload) => void
+  /** Called when application code may still run after its attempt has ended. */
+  readonly onOutlived: (job: ClaimedJob, cause: string, hasCompleted?: boolean) => void
   readonly enqueue: (
     job: JobContract | string,
     input: unknown,
@@ -109,13 +107,6 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   readonly callbackUrls: CallbackUrls | null
   readonly eventService: EventService
   readonly entities: EntityService
-  /** Removes the jobs of the entity whose erase message is running. Rejects if the message must run again later. */
-  readonly eraseJobs: (attempt: ErasingAttempt, key: string, hooks: FailureHooks | undefined) => Promise<void>
-  /**
-   * Stores the hooks that the job was enqueued without, or returns null if it has them all. Resolves to false if the
-   * handler must not start, because the store is unavailable or the job has finished.
-   */
-  readonly attachHooks: (job: ClaimedJob, hooks: HookTargets) => Promise<boolean> | null
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
 
@@ -167,7 +158,6 @@ export function crashCountsOf(env: AttemptEnvironment, job: ClaimedJob): Attempt
  * reaper requeues such a job, because it applies the limits that are stored with the job.
  */
 export function exhaustedFailure(env: AttemptEnvironment, job: ClaimedJob): Failure | null {
-  if (job.attempt === 1) return null
   const maxCrashes = expectedCrashes(env, job)
   if (maxCrashes < job.maxCrashes && job.crashes >= maxCrashes) {
     const message = `the job was not run again: its consecutive crashes have reached the maxCrashes of its definition, which is ${maxCrashes}. Replay the job to run it again`
@@ -178,6 +168,11 @@ export function exhaustedFailure(env: AttemptEnvironment, job: ClaimedJob): Fail
   const message = `the job was not run again: its worker died during attempt ${job.attempt - 1}, and its retry policy has an attempt limit of ${limit}. Replay the job to run it again`
   return { code: 'MAX_ATTEMPTS_EXCEEDED', message }
 }
+
+export const unknownTypeFailure = ({ workerId }: AttemptEnvironment, { type }: ClaimedJob): Failure => ({
+  code: 'UNKNOWN_JOB_TYPE',
+  message: `worker ${workerId} has no handler for the job type '${type}'`,
+})
 
 /** The timeout for a retry policy function. The attempt keeps its slot and its lease while the function runs. */
 const POLICY_DEADLINE_MS = 5_000
@@ -246,6 +241,16 @@ export function ackRelease(
   // If cancellation was requested in the meantime, the store cancels the job instead of releasing it.
   const retentionMs = retentionOf(retention, job).cancelledMs
   return { kind: 'release', id, token, durationMs: durationMs ?? 0, retentionMs, started: durationMs !== null }
+}
+
+/** Reports a job whose values this worker cannot read, and builds the ack that postpones it. */
+export function ackUnreadable(
+  env: AttemptEnvironment,
+  job: ClaimedJob,
+  error: HoldfastError,
+  durationMs: number | null,
+): Ack {
+  return { ...ackRelease(env, job, durationMs), delayMs: env.unreadableJobs.report(job, error) }
 }
 
 /**
@@ -364,8 +369,3 @@ export interface ParentsReader extends Pick<ClaimedJob, 'id' | 'metadata'> {
 /** Runs `call` in the worker's async context, and in the job's span if tracing is on. */
 export const inJobContext = <T>({ inContext, spans: { on } }: AttemptEnvironment, job: ClaimedJob, call: () => T): T =>
   inContext(on === null ? call : () => on.within(job, call))
-
-export interface ErasingAttempt {
-  readonly job: ClaimedJob
-  readonly abortedBy: HoldfastError | null
-}

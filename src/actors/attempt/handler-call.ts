@@ -14,8 +14,6 @@ import { compactBytes } from '../../core/values/byte-views.ts'
 import type { OmittedOutput } from '../../core/values/serializable-output.ts'
 import { toCloneable } from '../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../definitions/handler.ts'
-import type { StartMarker } from '../../entities/task.ts'
-import type { RecordRead } from '../entities/entity-service.ts'
 import type { ThreadOutcome, ThreadRun, ThreadTask } from '../pool/thread-run.ts'
 import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
@@ -32,10 +30,8 @@ import { failureOf, isThenable, type Schema, validateWithSchema } from './user-v
 export interface CallOwner extends AttemptOwner {
   /** Milliseconds until the job's deadline, or null if it has none. */
   readonly deadlineInMs: number | null
-  /** The read of the entity's record, if the job is a message or a timer. */
-  readonly recordRead?: RecordRead | null
-  /** Set in place of `lastProgress` if the job runs a machine's promise again. */
-  readonly startMarker?: StartMarker
+  /** A call clears the progress if it was not the handler that stored it. */
+  lastProgress: unknown
   /** Resolves once the lease is renewed after a stall of the event loop. Returns null if there was no stall. */
   renewIfStalled(): Promise<void> | null
   /** Called right before the handler. Returns false if the handler must not be called any more. */
@@ -88,6 +84,11 @@ export class HandlerCall {
     return this.thread?.programSignalledAt ?? null
   }
 
+  /** True if reports of progress are merged before they reach the owner. */
+  get delaysReports(): boolean {
+    return this.handler.kind === 'thread'
+  }
+
   protected get inputSchema(): Schema | null {
     return this.handler.contract.input
   }
@@ -137,19 +138,16 @@ export class HandlerCall {
    * Decoding large bytes here and transferring them takes one copy, and sending them encoded takes three. The main
    * thread loses those bytes, so no code of the application may have seen the input.
    */
-  private get isInputTransferred(): boolean {
+  protected get isInputTransferred(): boolean {
     const { handler, owner } = this
     const { payload } = owner.job
     if (typeof payload === 'string' || payload.length < TRANSFER_FROM_BYTES || handler.kind !== 'thread') return false
-    const isPrivate =
-      handler.contract.input === null && handler.entity === undefined && owner.env.middleware.length === 0
-    return isPrivate && handler.isolation.kind === 'thread' && handler.batch === undefined
+    return handler.contract.input === null && owner.env.middleware.length === 0 && handler.isolation.kind === 'thread'
   }
 
   /** If the main thread does not read the output, the handler's thread encodes it. */
-  private get readsOutput(): boolean {
-    const { contract, entity } = this.handler
-    return (contract.output ?? null) !== null || entity !== undefined || this.middleware !== null
+  protected get readsOutput(): boolean {
+    return (this.handler.contract.output ?? null) !== null || this.middleware !== null
   }
 
   private validate(

@@ -85,7 +85,7 @@ export class InlineTransport implements ContextTransport {
   /** A slow or unavailable store does not count against `progressTimeout`. */
   waitForStore<T>(call: Promise<T>): Promise<T> {
     this.#owner.activity?.pauseDuring(call)
-    this.#owner.blobs?.waits.runDuring(call).catch((error: unknown) => postponeIfUnreadable(this.#owner, error))
+    this.#owner.transfers?.waits.runDuring(call).catch((error: unknown) => postponeIfUnreadable(this.#owner, error))
     return call
   }
 
@@ -123,10 +123,10 @@ export class InlineTransport implements ContextTransport {
 
   /** Runs a call whose values may need an upload. */
   protected send<T>(call: () => Promise<T>): Promise<T> {
-    const { blobs } = this.#owner
-    if (blobs === undefined) return call()
+    const { transfers } = this.#owner
+    if (transfers === undefined) return call()
     const step = currentScope(this.#owner)?.name
-    return blobs.send(call, step !== undefined && this.#owner.updates.steps?.isUrgent(step) === true)
+    return transfers.send(call, step !== undefined && this.#owner.updates.steps?.isUrgent(step) === true)
   }
 
   parents(): ReturnType<JobContext['parents']> {
@@ -192,7 +192,7 @@ function createSteps(owner: AttemptOwner): InlineSteps {
   const { transaction: open, clock, backend } = owner.env
   const upload = (value: Payload) => {
     const uploading = backend.blobs?.upload((transform) => transform(value))
-    return uploading && owner.blobs?.waits.runDuring(uploading)
+    return uploading && owner.transfers?.waits.runDuring(uploading)
   }
   return {
     step: (name, run, options) => steps.unawaited.step(name, steps.step(name, run, options)),

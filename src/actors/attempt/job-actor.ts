@@ -2,65 +2,67 @@
  * Owns the lease of one claimed job. It enforces the timeout and the deadline, handles aborts, and turns the outcome of
  * the attempt into one ack. `HandlerCall` runs the handler.
  *
- * The phases are `claimed` (waiting for a slot), `validating` (the input is being checked) and `running` (the handler
+ * The phases are `claimed` (waiting for a slot), `validating` (gates and input checks run) and `running` (the handler
  * was called, or is on its way to a thread). An abort while running fires the signal and starts the grace period. An
  * attempt that is aborted earlier ends without calling the handler, and no handler starts after the timeout or
  * deadline. Once `isOver` is set, nothing that the handler does changes the outcome. The actor never throws, and calls
  * `onOver` exactly once.
+ *
+ * Features attach through `AttemptExtensions` and `beforeAck`.
  */
 
-import { decodeValue } from '../../backends/codec.ts'
 import type { Ack, ClaimedJob, CompletionEffects } from '../../backends/protocol/index.ts'
-import { isBlobRef } from '../../backends/value/blob-ref.ts'
-import { isUnreadableError, isWrapped, unreadableError } from '../../backends/value/envelope.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import { HoldfastError } from '../../core/errors.ts'
+import type { HoldfastError } from '../../core/errors.ts'
 import type { Member } from '../../core/in-flight-set.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
-import { caughtCode } from '../../core/telemetry.ts'
 import { withoutProperties, withProperties } from '../../core/values/failure-properties.ts'
 import type { Handler } from '../../definitions/handler.ts'
 import type { Resources } from '../../definitions/resources.ts'
-import { isStartMarker, type StartMarker } from '../../entities/task.ts'
-import { EntityCall } from '../entities/entity-call.ts'
-import type { RecordRead } from '../entities/entity-service.ts'
-import { loadField } from '../kernel/blobs.ts'
-import { OutputBuffer } from '../live-output/output-buffer.ts'
 import { abortReason, earliestTimeLimit, progressTimedOut } from './abort-reason.ts'
 import {
   type AttemptEnvironment,
-  ackFailure,
   ackRelease,
   ackSuccess,
   ackSuspension,
-  exhaustedFailure,
   type Suspension,
-  withUpdate,
+  unknownTypeFailure,
 } from './attempt.ts'
-import { AttemptBlobs, type SlotLender } from './attempt-blobs.ts'
-import { isSubJob, warnIfHookMayOverlap } from './attempt-owner.ts'
+import { isSubJob, type SlotLender, type Transfers } from './attempt-owner.ts'
 import type { AttemptUpdates } from './attempt-updates.ts'
-import { warnIfKeyMissing, withDefaults } from './definition-defaults.ts'
+import { withDefaults } from './definition-defaults.ts'
+import { decideAck, flushUpdates } from './ending.ts'
 import { type CallOwner, HandlerCall } from './handler-call.ts'
 import { createLifecycle, type Lifecycle } from './lifecycle.ts'
 import { ProgressWatch } from './progress-watch.ts'
 import { TempDir } from './temp-dirs.ts'
 import { failureOf } from './user-values.ts'
 
-/** Threads and batches hold a report back for up to this long, and a thread that then blocks never sends it. */
+/** See `HandlerCall.delaysReports`. A thread that blocks during this delay never sends its report. */
 const REPORT_DELAY_MS = 250
-
-/** How long a job is postponed if its hooks could not be stored, or its progress could not be read. */
-const POSTPONE_MS = 1_000
 
 /** Called once with the ack for the store, or with null if the lease is lost and no ack may be sent. */
 export type OverListener = (actor: JobActor, ack: Ack | null) => void
 
-/** Creates the call of an attempt. A batch passes its own, so that its jobs share one handler call. */
 export type CreateCall = (owner: CallOwner, handler: Handler<unknown>) => HandlerCall
 
-const singleCall: CreateCall = (owner, handler) =>
-  handler.entity === undefined ? new HandlerCall(owner, handler) : new EntityCall(owner, handler, handler.entity)
+const singleCall: CreateCall = (owner, handler) => new HandlerCall(owner, handler)
+
+/**
+ * Runs in the job's slot, before the timeout starts. Returns null if it has nothing to wait for. Otherwise it resolves
+ * to an ack that refuses the start, or to null. A gate may also call `fail`. It never throws or rejects.
+ */
+export type StartGate = (actor: JobActor, handler: Handler<unknown>) => Promise<Ack | null> | null
+
+/** Runs after the attempt is over. Calls `next` exactly once, with the same ack or a replacement. */
+export type AckStep = (ack: Ack | null, next: (ack: Ack | null) => void) => void
+
+/** The additions of a worker's features to each of its attempts. */
+export interface AttemptExtensions {
+  /** Called for each claimed job, which may then wait for a slot or be released. */
+  readonly onClaimed: readonly ((actor: JobActor) => void)[]
+  readonly gates: readonly StartGate[]
+}
 
 export interface JobHooks {
   readonly claimedAt: number
@@ -70,11 +72,7 @@ export interface JobHooks {
   readonly slots?: SlotLender | undefined
   /** Called if the job is aborted before it has started. */
   readonly onAbortedEarly?: (actor: JobActor) => void
-  /**
-   * A replay of a scheduled job may have to wait for other jobs of its schedule, and a unique job for the job that it
-   * replaces. Resolves to that delay in milliseconds, or to 0 if the job can start now. Returns null for all other jobs.
-   */
-  readonly startDelay: (job: ClaimedJob) => Promise<number> | null
+  readonly extensions: AttemptExtensions
   /** Decides the ack of a run that a shutdown has interrupted before it made progress. Never rejects. */
   readonly ackInterruption: (actor: JobActor, release: Extract<Ack, { kind: 'release' }>) => Promise<Ack>
   /**
@@ -87,12 +85,15 @@ export interface JobHooks {
   }
 }
 
+const NO_STEPS: readonly AckStep[] = []
+
 export class JobActor implements CallOwner, Member {
-  /** Replaced when the input has been loaded from the blob store. */
+  /** A start gate replaces the job if it has to load the input. */
   job: ClaimedJob
-  declare readonly blobs?: AttemptBlobs
+  declare transfers?: Transfers
+  /** A feature replaces this to call the handler in its own way. */
+  createCall = singleCall
   readonly env: AttemptEnvironment
-  readonly recordRead: RecordRead | null
   private startedAt: number
   private phase: 'claimed' | 'validating' | 'running' = 'claimed'
   readonly lifecycle: Lifecycle
@@ -110,12 +111,11 @@ export class JobActor implements CallOwner, Member {
   /** The named devices that an inline handler holds, by resource. The dispatcher sets them before the start. */
   devices: Resources | null = null
   isOver = false
-  private readonly hooks: JobHooks
+  readonly hooks: JobHooks
   abortedBy: HoldfastError | null = null
   lastProgress: unknown
-  declare startMarker?: StartMarker
   /** The encoded form of `lastProgress`, which the handler may modify. */
-  private storedProgress: Payload | null = null
+  storedProgress: Payload | null = null
   activity: ProgressWatch | null = null
   /** True if the handler failed because the signal of a shutdown ended its program. */
   private wasSignalled = false
@@ -126,20 +126,18 @@ export class JobActor implements CallOwner, Member {
   private call: HandlerCall | null = null
   private finalDurationMs: number | null = null
   private updateBuffer: AttemptUpdates | null = null
+  private ackSteps: readonly AckStep[] = NO_STEPS
   private folder: TempDir | null = null
 
   constructor(job: ClaimedJob, env: AttemptEnvironment, hooks: JobHooks) {
-    const handler = env.handlers.get(job)
-    this.job = withDefaults(job, handler?.contract)
-    this.recordRead = handler?.entity === undefined ? null : env.entities.read(job)
+    this.job = withDefaults(job, env.handlers.get(job)?.contract)
     this.env = env
     this.hooks = hooks
-    if (env.backend.blobs)
-      this.blobs = new AttemptBlobs(env.backend.blobs, this, () => hooks.leaveSlot?.(this), hooks.slots)
     this.startedAt = hooks.claimedAt
     this.leaseConfirmedAt = hooks.claimedAt
     this.lifecycle = createLifecycle(job.id, 'queued', env.inspect)
     this.lifecycle.send('claim')
+    for (const listener of hooks.extensions.onClaimed) listener(this)
   }
 
   /** True from the start of the attempt until it is over. */
@@ -172,7 +170,15 @@ export class JobActor implements CallOwner, Member {
 
   /** Created on first use, because most handlers report nothing. */
   get updates(): AttemptUpdates {
-    this.updateBuffer ??= this.env.updates.open(this.job.id, this.job.token, (error) => this.abort(error), this.blobs)
+    if (this.updateBuffer === null) {
+      this.updateBuffer = this.env.updates.open(
+        this.job.id,
+        this.job.token,
+        (error) => this.abort(error),
+        this.transfers,
+      )
+      this.beforeAck((ack, next) => flushUpdates(this, ack, next))
+    }
     return this.updateBuffer
   }
 
@@ -181,126 +187,45 @@ export class JobActor implements CallOwner, Member {
     return this.finalDurationMs ?? this.elapsedMs()
   }
 
-  start(startedAt: number, createCall = singleCall): void {
+  start(startedAt: number): void {
     this.phase = 'validating'
     this.startedAt = startedAt
-    // @guard cancelled-prefetched-job-never-starts
-    if (this.abortedBy !== null) {
-      this.endWithError(this.abortedBy)
-      return
-    }
     const handler = this.env.handlers.get(this.job)
-    if (handler === undefined) {
-      const message = `worker ${this.env.workerId} has no handler for the job type '${this.job.type}'`
-      this.fail({ code: 'UNKNOWN_JOB_TYPE', message })
-      return
-    }
-    const { hooks } = handler.contract
-    const attaching = hooks === undefined ? null : this.env.attachHooks(this.job, hooks)
-    if (attaching === null) this.startWith(handler, createCall)
-    else void attaching.then((mayStart) => this.startOrRelease(handler, createCall, mayStart))
+    // @guard cancelled-prefetched-job-never-starts
+    if (this.abortedBy !== null) this.endWithError(this.abortedBy)
+    else if (handler === undefined) this.fail(unknownTypeFailure(this.env, this.job))
+    else this.passGates(handler, this.hooks.extensions.gates)
   }
 
-  private async startOrRelease(handler: Handler<unknown>, createCall: CreateCall, mayStart: boolean): Promise<void> {
+  private passGates(handler: Handler<unknown>, gates: readonly StartGate[]): void {
+    for (const gate of gates) {
+      const pending = gate(this, handler)
+      if (pending !== null) void this.waitAtGate(pending, handler, gates.slice(gates.indexOf(gate) + 1))
+      if (pending !== null || this.isOver) return
+    }
+    this.prepare(handler)
+  }
+
+  private async waitAtGate(
+    pending: Promise<Ack | null>,
+    handler: Handler<unknown>,
+    laterGates: readonly StartGate[],
+  ): Promise<void> {
+    const refusal = await pending
+    // The event loop may have been blocked during the wait, so the lease may need a renewal.
     await this.renewIfStalled()
     if (this.isOver) return
-    if (mayStart) this.startWith(handler, createCall)
-    else this.end({ ...ackRelease(this.env, this.job, null), delayMs: POSTPONE_MS })
+    if (refusal === null) this.passGates(handler, laterGates)
+    else this.end(refusal)
   }
 
-  private startWith(handler: Handler<unknown>, createCall: CreateCall): void {
-    const exhausted = exhaustedFailure(this.env, this.job)
-    // @guard crash-respects-inherited-attempts
-    if (exhausted !== null) {
-      this.fail(exhausted)
-      return
-    }
-    if (this.blobs !== undefined && isBlobRef(this.job.payload)) {
-      void this.loadAndStart(handler, createCall)
-      return
-    }
-    // A payload is still wrapped only if this worker cannot decode it.
-    if (isWrapped(this.job.payload)) {
-      // Deferred like a failure, because a batch does not expect a job to end while it is being started.
-      queueMicrotask(() => this.isOver || this.end(this.postponeAck(unreadableError(this.job.payload), null)))
-      return
-    }
-    warnIfKeyMissing(this.job, handler.contract, this.env.warn)
-    this.env.deduplication.check(this.job, handler.contract)
-    let delay = this.hooks.startDelay(this.job)
-    // This read precedes `prepare`, so that a slow store does not use up the attempt's timeout.
-    if (this.job.crashes > 0 && handler.batch === undefined)
-      delay = Promise.all([delay, OutputBuffer.withdrawAfterCrash(this)]).then(([delayMs]) => delayMs ?? 0)
-    if (this.job.hasProgress === true)
-      delay = Promise.all([delay, this.readLastProgress()]).then(([delayMs]) => delayMs ?? 0)
-    if (delay === null) this.prepare(handler, createCall)
-    else void delay.then((delayMs) => this.prepareOrSuspend(handler, createCall, delayMs))
-  }
-
-  /** The input is loaded in the job's slot, so memory follows the slots and not the prefetched jobs. */
-  private async loadAndStart(handler: Handler<unknown>, createCall: CreateCall): Promise<void> {
-    const job = await loadField(this.env.backend, this.job, 'payload')
-    await this.renewIfStalled()
-    if (this.isOver) return
-    this.job = job
-    if (isWrapped(job.payload)) this.end(this.postponeAck(unreadableError(job.payload), null))
-    else this.startWith(handler, createCall)
-  }
-
-  /** Postpones the job if the read fails, because a handler without its progress would start over. Never rejects. */
-  private async readLastProgress(): Promise<void> {
-    const { env, job } = this
-    let progress: Payload | null
-    try {
-      progress = await env.lastProgress.read(job.id)
-    } catch (error) {
-      const failure = failureOf(error, env.clock)
-      env.warn(
-        { code: caughtCode(failure), err: failure.message, job_id: job.id },
-        'postponed a job, because its progress could not be read',
-      )
-      if (!this.isOver) this.end({ ...ackRelease(env, job, null), delayMs: POSTPONE_MS })
-      return
-    }
-    if (progress === null || this.isOver) return
-    this.storedProgress = progress
-    try {
-      const value = decodeValue(progress)
-      if (this.recordRead && isStartMarker(value)) this.startMarker = value
-      else this.lastProgress = value
-    } catch (error) {
-      if (isUnreadableError(error)) this.end(this.postponeAck(error, null))
-      else
-        this.fail({
-          code: 'BAD_PAYLOAD',
-          message: `the stored progress is corrupt: ${failureOf(error, env.clock).message}`,
-        })
-    }
-  }
-
-  /** Releases a job whose values this worker cannot decode. `durationMs` is null if the handler was not called. */
-  private postponeAck(error: HoldfastError, durationMs: number | null): Ack {
-    return { ...ackRelease(this.env, this.job, durationMs), delayMs: this.env.unreadableJobs.report(this.job, error) }
-  }
-
-  private async prepareOrSuspend(handler: Handler<unknown>, createCall: CreateCall, delayMs: number): Promise<void> {
-    // The event loop may have been blocked during the check, so the lease may need a renewal.
-    await this.renewIfStalled()
-    if (this.isOver) return
-    if (delayMs === 0) this.prepare(handler, createCall)
-    else
-      this.end(
-        ackSuspension(this.env, this.job, { kind: 'wait', delayMs, awaits: [], signalsSeen: 0 }, this.elapsedMs()),
-      )
-  }
-
-  private prepare(handler: Handler<unknown>, createCall: CreateCall): void {
+  private prepare(handler: Handler<unknown>): void {
     // A thread may have to load its module first, and gets a second try. After that, the timeout runs anyway.
     this.armTimeout(handler.kind === 'thread' ? 2 * handler.isolation.setupTimeoutMs : 0)
     if (this.isOver) return
+    this.call = this.createCall(this, handler)
     const { progressTimeoutMs } = handler.contract
-    if (progressTimeoutMs !== undefined) this.activity = this.watchProgress(handler, progressTimeoutMs)
-    this.call = createCall(this, handler)
+    if (progressTimeoutMs !== undefined) this.activity = this.watchProgress(this.call, progressTimeoutMs)
     this.call.start()
   }
 
@@ -308,9 +233,9 @@ export class JobActor implements CallOwner, Member {
    * The lease keeper gets no limit until the watch has fired. A limit would end the lease of a working thread while the
    * event loop is stalled and cannot receive its reports. `maxBlocked` covers an inline handler that never yields.
    */
-  private watchProgress({ kind, batch }: Handler<unknown>, progressTimeoutMs: number): ProgressWatch {
+  private watchProgress(call: HandlerCall, progressTimeoutMs: number): ProgressWatch {
     const { clock, timers, killGraceMs } = this.env
-    const limitMs = progressTimeoutMs + (kind === 'thread' || batch !== undefined ? REPORT_DELAY_MS : 0)
+    const limitMs = progressTimeoutMs + (call.delaysReports ? REPORT_DELAY_MS : 0)
     const isWaiting = (): boolean => this.updateBuffer?.steps?.isWaiting === true
     const onTimeout = (): void => {
       if (this.abortedBy !== null) return
@@ -365,7 +290,7 @@ export class JobActor implements CallOwner, Member {
    * (thread). With `suspension`, the attempt ends immediately, whatever the handler still does.
    */
   abort(reason: HoldfastError, suspension?: Suspension): void {
-    this.blobs?.onAbort(reason)
+    this.transfers?.onAbort(reason)
     const isFirstAbort = this.abortedBy === null
     // Only a lost lease or a suspension replaces an earlier abort reason.
     const takesEffect = isFirstAbort || reason.code === 'LEASE_LOST' || suspension !== undefined
@@ -392,7 +317,8 @@ export class JobActor implements CallOwner, Member {
       this.endWithError(reason)
       return
     }
-    if (reason.code === 'LEASE_LOST') warnIfHookMayOverlap(this, 'a handler was still running when it lost its lease')
+    if (reason.code === 'LEASE_LOST')
+      this.env.onOutlived(this.job, 'a handler was still running when it lost its lease')
     this.controller?.abort(reason)
     this.call?.abort(reason)
     this.env.timers.clear(this.timer)
@@ -401,7 +327,7 @@ export class JobActor implements CallOwner, Member {
 
   private terminate(reason: HoldfastError): void {
     // This includes threads: a native call, or a request that was already sent, survives the termination.
-    warnIfHookMayOverlap(this, 'a handler was still running after killGrace')
+    this.env.onOutlived(this.job, 'a handler was still running after killGrace')
     this.call?.terminate(reason)
   }
 
@@ -420,10 +346,10 @@ export class JobActor implements CallOwner, Member {
     this.setTimeLimit(limit.reason, limit.waitMs)
   }
 
-  /** Time spent waiting for the blob store or a named limit is added to the timeout. A deadline does not move. */
+  /** Time spent waiting for a transfer or a named limit is added to the timeout. A deadline does not move. */
   private onTimeLimit(reason: HoldfastError): void {
     const creditMs =
-      reason.code === 'TIMEOUT' ? (this.blobs?.takeCredit() ?? 0) + (this.updates.steps?.takeCredit() ?? 0) : 0
+      reason.code === 'TIMEOUT' ? (this.transfers?.takeCredit() ?? 0) + (this.updates.steps?.takeCredit() ?? 0) : 0
     const limit = creditMs > 0 && earliestTimeLimit(this.job, creditMs - (this.job.timeoutMs ?? 0), this.deadlineInMs)
     if (limit) this.setTimeLimit(limit.reason, Math.max(1, limit.waitMs))
     else this.abort(reason)
@@ -513,19 +439,9 @@ export class JobActor implements CallOwner, Member {
   fail(failure: Failure): void {
     if (this.isOver) return
     this.close(this.elapsedMs())
-    if (failure.code === 'BLOB_UNAVAILABLE' && this.blobs !== undefined)
-      this.acknowledge(this.postponeAck(new HoldfastError(failure.code, failure.message), this.durationMs))
-    else this.acknowledgeFailure(isSubJob(this) ? failure : withoutProperties(failure))
-  }
-
-  private acknowledgeFailure(failure: Failure): void {
-    ackFailure(this.env, this.job, { failure, durationMs: this.durationMs }).then(
-      (ack) => this.acknowledge(ack),
-      (error: unknown) => {
-        this.env.logger.error({ err: error, job_id: this.job.id }, 'could not determine the outcome of an attempt')
-        this.finish(null)
-      },
-    )
+    const postponement = this.transfers?.ackIfUnavailable(failure) ?? null
+    if (postponement !== null) this.acknowledge(postponement)
+    else decideAck(this, isSubJob(this) ? failure : withoutProperties(failure), (ack) => this.acknowledge(ack))
   }
 
   private end(ack: Ack | null): void {
@@ -537,55 +453,22 @@ export class JobActor implements CallOwner, Member {
 
   private close(durationMs: number): void {
     this.isOver = true
-    this.blobs?.takeSlotBack()
+    this.transfers?.takeSlotBack()
     this.finalDurationMs = durationMs
     this.env.timers.clear(this.timer)
     this.activity?.stop()
     this.folder?.remove()
   }
 
-  /** Live output that does not fit in the ack is stored first. */
-  private acknowledge(ack: Ack | null): void {
-    // The lease must last until the remaining values are uploaded, however long the blob store is unavailable.
-    if (this.blobs !== undefined) this.hooks.keeper.limit(this, null)
-    const drained = ack === null ? null : (this.updateBuffer?.output?.drain(ack) ?? null)
-    if (drained === null) this.sendAck(ack)
-    else if (this.blobs === undefined) void drained.then(() => this.sendAck(ack))
-    else void this.blobs.waitForOutput(drained).then((isStored) => (isStored ? this.sendAck(ack) : this.abandon()))
+  /** Adds a step that runs before the steps that were added earlier. */
+  beforeAck(step: AckStep): void {
+    this.ackSteps = [step, ...this.ackSteps]
   }
 
-  /** Releases the job without its pending updates, because a checkpoint must not be stored without its live output. */
-  private abandon(): void {
-    this.updateBuffer?.end()
-    this.finish(ackRelease(this.env, this.job, this.durationMs))
-  }
-
-  private sendAck(ack: Ack | null): void {
-    const outputError = this.updateBuffer?.output?.error ?? null
-    const hasSucceeded = ack?.kind === 'complete' || ack?.kind === 'wait'
-    if (outputError === null || !hasSucceeded)
-      this.handOver(withUpdate(ack, this.updateBuffer?.end(ack?.kind === 'complete') ?? null))
-    else if (outputError.code === 'LEASE_LOST') this.sendAck(null)
-    else if (outputError.code === 'VALUE_UNREADABLE' || outputError.code === 'BLOB_UNAVAILABLE')
-      this.sendAck(this.postponeAck(outputError, this.durationMs))
-    // The handler did not await `ctx.emit`, or ignored its error. Viewers must not take partial output for all of it.
-    else this.acknowledgeFailure({ code: outputError.code, message: outputError.message })
-  }
-
-  private handOver(ack: Ack | null): void {
-    const uploading = ack && this.blobs?.upload(ack)
-    if (!uploading) this.finish(ack)
-    else
-      uploading.then(
-        (uploaded) => this.finish(uploaded ?? ackRelease(this.env, this.job, this.durationMs)),
-        // The codec has failed, or the client is closed. The dispatcher handles both as it does for a small value.
-        () => this.finish(ack),
-      )
-  }
-
-  private finish(ack: Ack | null): void {
-    if (this.blobs !== undefined) this.env.failedUploads.remove(this)
-    this.hooks.onOver(this, ack)
+  private acknowledge(ack: Ack | null, steps = this.ackSteps): void {
+    const step = steps[0]
+    if (step === undefined) this.hooks.onOver(this, ack)
+    else step(ack, (next) => this.acknowledge(next, steps.slice(1)))
   }
 
   private elapsedMs(): number {

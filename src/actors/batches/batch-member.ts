@@ -33,6 +33,14 @@ export class BatchMember extends HandlerCall {
     return this.batchThread === null ? super.programSignalledAt : this.batchThread.programSignalledAt
   }
 
+  override get delaysReports(): boolean {
+    return true
+  }
+
+  protected override get isInputTransferred(): boolean {
+    return false
+  }
+
   protected override run(input: unknown): void {
     this.input = input
     this.batch.validated(this)

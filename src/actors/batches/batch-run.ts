@@ -32,7 +32,10 @@ export class BatchRun implements MemberListener {
 
   start(now: number): void {
     const createCall = (owner: CallOwner): BatchMember => new BatchMember(owner, this.handler, this)
-    for (const actor of this.actors) actor.start(now, createCall)
+    for (const actor of this.actors) {
+      actor.createCall = createCall
+      actor.start(now)
+    }
   }
 
   /** Records that an attempt has ended. Returns true if it was the last one, which frees the slot. */

@@ -53,10 +53,10 @@ export class BatchTransport extends InlineTransport {
 
   /** One job lends the slot of the whole batch. The wait extends the timeout of every job. */
   protected override send<T>(call: () => Promise<T>): Promise<T> {
-    const blobs = this.members[0]?.owner.blobs
-    if (blobs === undefined) return call()
-    const sent = blobs.send(call, false)
-    for (const { owner } of this.members) void owner.blobs?.waits.runDuring(sent)
+    const transfers = this.members[0]?.owner.transfers
+    if (transfers === undefined) return call()
+    const sent = transfers.send(call, false)
+    for (const { owner } of this.members) void owner.transfers?.waits.runDuring(sent)
     return sent
   }
 

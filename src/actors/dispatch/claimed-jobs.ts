@@ -10,9 +10,7 @@ import type { Ack, ClaimedJob, LiftedLimits } from '../../backends/protocol/inde
 import { isTask } from '../../entities/task.ts'
 import { ackRelease, crashCountsOf } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
-import { replacementDelay } from '../attempt/replacement-delay.ts'
 import { Batcher } from '../batches/batcher.ts'
-import { replayDelay } from '../schedules/replay-delay.ts'
 import type { AckQueue } from './ack-queue.ts'
 import { Admission } from './admission/admission.ts'
 import { Capacity } from './admission/capacity.ts'
@@ -147,13 +145,10 @@ export class ClaimedJobs {
    * free. Only a claim of the event slot has `lifted`.
    */
   admit(jobs: readonly ClaimedJob[], claimedAt: number, lifted?: LiftedLimits): void {
-    const { backend, env, keeper } = this.options
+    const { env, keeper, extensions } = this.options
     const onOver: JobHooks['onOver'] = (actor, ack) => this.host.tell({ type: 'attemptFinished', actor, ack })
-    const startDelay: JobHooks['startDelay'] = (job) =>
-      replacementDelay(backend, job)?.then((delayMs) => delayMs || (replayDelay(backend, env, job) ?? 0)) ??
-      replayDelay(backend, env, job)
     const { leaveSlot, lentSlots: slots } = this
-    const hooks = { claimedAt, onOver, keeper, startDelay, ackInterruption, leaveSlot, slots }
+    const hooks = { claimedAt, onOver, keeper, extensions, ackInterruption, leaveSlot, slots }
     const now = env.clock.monotonic()
     const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks
     // The jobs behind a refused job are released too, because they would otherwise overtake it.

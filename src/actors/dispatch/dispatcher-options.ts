@@ -3,7 +3,7 @@ import type { PrefetchMode } from '../../backends/prefetch-rules.ts'
 import type { Ack, AckResult, Reply } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
-import type { JobActor } from '../attempt/job-actor.ts'
+import type { AttemptExtensions, JobActor } from '../attempt/job-actor.ts'
 import type { ResultWaits } from '../attempt/result-waits.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { Keeper } from '../lease/lease-keepers.ts'
@@ -20,6 +20,7 @@ export interface DispatcherOptions {
   readonly namespace: string
   readonly backend: BackendActor
   readonly env: AttemptEnvironment
+  readonly extensions: AttemptExtensions
   readonly keeper: Keeper
   readonly wakeUps: WakeUps
   readonly waits: ResultWaits

@@ -6,8 +6,7 @@
  * exceed `concurrency`, so it needs the option `lendSlots`.
  */
 import type { TimerHandle } from '../../core/clock.ts'
-import type { SlotLender } from '../attempt/attempt-blobs.ts'
-import type { AttemptOwner } from '../attempt/attempt-owner.ts'
+import type { AttemptOwner, SlotLender } from '../attempt/attempt-owner.ts'
 import type { Capacity } from './admission/capacity.ts'
 
 export class LentSlots implements SlotLender {

@@ -34,6 +34,7 @@ import {
 import { isIdleCheck, missingIdleTime } from '../../entities/idle.ts'
 import { NO_STATE, newerVersionError } from '../../entities/state.ts'
 import { meetsCondition, summaryOf } from '../../entities/state-visits.ts'
+import { isStartMarker, type StartMarker } from '../../entities/task.ts'
 import { postponeIfUnreadable } from '../attempt/attempt-owner.ts'
 import { type CallOwner, HandlerCall } from '../attempt/handler-call.ts'
 import { serializeLogLine } from '../attempt/log-line.ts'
@@ -41,7 +42,7 @@ import { failureOf, type Schema } from '../attempt/user-values.ts'
 import type { ThreadOutcome } from '../pool/thread-run.ts'
 import { countActionCheckpoints } from './action-checkpoints.ts'
 import { type Commit, CommitBuilder, type LoadedMessage, type MessageTime } from './commit.ts'
-import type { RecordRead } from './entity-service.ts'
+import type { EntityService, RecordRead } from './entity-service.ts'
 import { readHeader } from './header-cache.ts'
 import { readOrder } from './message-order.ts'
 import { positionOf, readClock } from './message-time.ts'
@@ -64,6 +65,11 @@ const senderVersionOf = ({ condition, version }: EntityMessage): number => condi
 
 export class EntityCall extends HandlerCall {
   readonly #entity: AnyEntity
+  readonly #entities: EntityService
+  /** Null if the job does not name an entity. */
+  readonly #read: RecordRead | null
+  /** Set in place of `lastProgress` if the job runs a machine's promise again. */
+  readonly #startMarker: StartMarker | undefined
   #actionCheckpoints = 0
   /** Set if the state was loaded from the blob store. */
   #stateRef: Payload | null = null
@@ -76,14 +82,26 @@ export class EntityCall extends HandlerCall {
   #timing: PromiseTiming | null = null
   #result: Commit | { readonly mismatch: string } | null = null
 
-  constructor(owner: CallOwner, handler: Handler<unknown>, entity: AnyEntity) {
+  constructor(
+    owner: CallOwner,
+    handler: Handler<unknown>,
+    entity: AnyEntity,
+    entities: EntityService,
+    read: RecordRead | null,
+  ) {
     super(owner, handler)
     this.#entity = entity
+    this.#entities = entities
+    this.#read = read
+    if (read !== null && isStartMarker(owner.lastProgress)) {
+      this.#startMarker = owner.lastProgress
+      owner.lastProgress = undefined
+    }
   }
 
   override start(): void {
     const { owner } = this
-    const { recordRead: read = null } = owner
+    const read = this.#read
     if (read !== null && (owner.job.sequence !== undefined || mayRunOutsideSequence(read.address)))
       this.#route(read).catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
     else {
@@ -99,13 +117,12 @@ export class EntityCall extends HandlerCall {
 
   /** Undefined unless the job runs a task. */
   get #taskName(): string | undefined {
-    const { job, recordRead } = this.owner
-    return job.sequence === undefined ? recordRead?.address.task?.name : undefined
+    return this.owner.job.sequence === undefined ? this.#read?.address.task?.name : undefined
   }
 
   async #cancelTasks({ address: { cancelAfterMs }, records }: RecordRead): Promise<void> {
     const { env, job } = this.owner
-    const { entities } = env
+    const entities = this.#entities
     const ids = decodeValue(job.payload) as JobId[]
     if (cancelAfterMs !== undefined) {
       // This read sets `storeTime`.
@@ -121,7 +138,7 @@ export class EntityCall extends HandlerCall {
 
   async #startTask(read: RecordRead): Promise<void> {
     const { owner } = this
-    const { entities } = owner.env
+    const entities = this.#entities
     if (read.address.task?.id !== owner.job.id)
       return this.#skip('the job of a task cannot be replayed. Its machine has received its result or its failure')
     // Messages run concurrently with a task, so the record may have changed since the claim.
@@ -143,7 +160,7 @@ export class EntityCall extends HandlerCall {
     if (owner.isOver) return
     this.#loaded = { entity, job, address, header, state }
     if (header.tasks?.some(({ id, at, isStopped }) => id === job.id && (at !== undefined || isStopped)))
-      this.#timing = new PromiseTiming(owner)
+      this.#timing = new PromiseTiming(owner, this.#entities, this.#startMarker)
     if (isIdleCheck(address) && record !== null) return this.#checkIdle()
     const timer = header.timers.find(({ id }) => id === address.timer?.id)
     // @guard entity-skips-replaced-timer
@@ -163,15 +180,13 @@ export class EntityCall extends HandlerCall {
     if (blobs === null || message === DELETE_MESSAGE || message === ERASE_MESSAGE) return ref
     this.#stateRef = ref
     const loading = blobs.load(ref)
-    return this.owner.blobs?.waits.runDuring(loading) ?? loading
+    return this.owner.transfers?.waits.runDuring(loading) ?? loading
   }
 
   async #deliverInOrder(timer: StoredTimer | undefined): Promise<void> {
     const { owner } = this
-    const {
-      job,
-      env: { entities },
-    } = owner
+    const { job } = owner
+    const entities = this.#entities
     const now = entities.storeTime
     const { address, header } = this.#loaded
     const isDeletion = [DELETE_MESSAGE, ERASE_MESSAGE, IDLE_TIMER].includes(address.message)
@@ -221,14 +236,14 @@ export class EntityCall extends HandlerCall {
   }
 
   #checkIdle(): void {
-    const dueAt = missingIdleTime(this.#loaded.header, this.#entity.idleMs, this.owner.env.entities.storeTime)
+    const dueAt = missingIdleTime(this.#loaded.header, this.#entity.idleMs, this.#entities.storeTime)
     if (dueAt === null) this.#skip('the entity needs no new idle timer')
     else this.#commit(this.#builder.idleTimer(dueAt), '')
   }
 
   #erase(): void {
     const { owner } = this
-    owner.env
+    this.#entities
       .eraseJobs(owner, this.#loaded.address.key, this.#entity.job.hooks)
       .then(() => owner.isOver || this.#commit(this.#builder.erasure(), ''))
       .catch((error: unknown) => this.#postpone(failureOf(error, owner.env.clock)))
@@ -252,13 +267,13 @@ export class EntityCall extends HandlerCall {
   }
 
   get #builder(): CommitBuilder {
-    const { entities } = this.owner.env
+    const entities = this.#entities
     return new CommitBuilder(this.#loaded, entities.prepare, entities.storeTime, this.#time)
   }
 
   get #delivery(): Delivery {
     const { address, header, state } = this.#loaded
-    const { payloadBytesMax, entities } = this.owner.env
+    const { payloadBytesMax } = this.owner.env
     const task = this.#taskName
     return {
       key: address.key,
@@ -267,7 +282,7 @@ export class EntityCall extends HandlerCall {
       stateVersion: header.version,
       actionCheckpoints: this.#actionCheckpoints,
       payloadBytesMax,
-      now: entities.storeTime,
+      now: this.#entities.storeTime,
       sentAt: this.#time.sentAt,
       lagMs: this.#lagMs,
       ...(header.tasks && {
@@ -284,6 +299,14 @@ export class EntityCall extends HandlerCall {
 
   override get isSentEncoded(): boolean {
     return false
+  }
+
+  protected override get isInputTransferred(): boolean {
+    return false
+  }
+
+  protected override get readsOutput(): boolean {
+    return true
   }
 
   protected override get inputSchema(): Schema | null {
@@ -345,7 +368,7 @@ export class EntityCall extends HandlerCall {
   }
 
   #commit(commit: Commit, reply: Payload | null): void {
-    this.owner.env.entities.beforeCommit(this.owner.job, commit)
+    this.#entities.beforeCommit(this.owner.job, commit)
     if (this.#stateRef !== null)
       reuseStateBlob(this.owner.env.backend, commit.effects, this.#loaded.state, this.#stateRef)
     this.owner.complete(reply, commit.effects)
@@ -353,11 +376,11 @@ export class EntityCall extends HandlerCall {
 
   /** The message is not at fault, so it keeps its place and its attempts. */
   #postpone(failure: Pick<Failure, 'code' | 'message'>): void {
-    const { env, job, isOver } = this.owner
+    const { job, isOver } = this.owner
     if (isOver) return
     this.#warn(caughtCode(failure), `postponed a message without using an attempt: ${failure.message}`)
     const version = failure.code === 'ENTITY_MISMATCH' ? this.#neededVersion : null
-    void env.entities.postponements.delayFor(job, version).then((delayMs) => {
+    void this.#entities.postponements.delayFor(job, version).then((delayMs) => {
       if (!this.owner.isOver) this.#snooze(delayMs)
     })
   }

@@ -3,7 +3,7 @@
 import type { ClaimedJob, CompletionEffects, EntityAddress, StoredEntity } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { EntityMessage, JobId } from '../../core/job.ts'
-import { originOf } from '../../core/origin.ts'
+import { type FailureHooks, originOf } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { earlierWorkerCheck } from '../kernel/earlier-workers.ts'
@@ -27,7 +27,16 @@ export interface WriteObserver {
   expectWrite(address: EntityAddress): readonly RecordListener[]
 }
 
+export interface ErasingAttempt {
+  readonly job: ClaimedJob
+  readonly abortedBy: HoldfastError | null
+}
+
+/** Removes the jobs of the entity whose erase message is running. Rejects if the message must run again later. */
+export type EraseJobs = (attempt: ErasingAttempt, key: string, hooks: FailureHooks | undefined) => Promise<void>
+
 interface Services extends ActorServices {
+  readonly eraseJobs: EraseJobs
   readonly meter: MeterSwitch
   readonly cancelRunning: (id: JobId) => void
   readonly onFinished: (id: JobId) => void
@@ -56,6 +65,7 @@ export class EntityService {
   readonly reader: SequenceReader
   readonly heldMessages: HeldMessages
   readonly hasEarlierWorkers: () => Promise<boolean>
+  readonly eraseJobs: EraseJobs
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
   readonly #checkedNames = new Set<string>()
@@ -69,6 +79,7 @@ export class EntityService {
     readonly prepare: PrepareMessage,
   ) {
     this.#services = services
+    this.eraseJobs = services.eraseJobs
     this.postponements = new Postponements(services)
     this.reader = new SequenceReader(services.backend)
     this.heldMessages = new HeldMessages(services.clock, services.timers)

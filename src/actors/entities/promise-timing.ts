@@ -8,17 +8,22 @@ export class PromiseTiming {
   #start: { readonly storeTime: number; readonly localTime: number } | null = null
   #reported: Payload | null = null
 
-  constructor(private readonly owner: CallOwner) {}
+  constructor(
+    private readonly owner: CallOwner,
+    private readonly entities: { readonly storeTime: number },
+    private readonly startMarker: StartMarker | undefined,
+  ) {}
 
   /** After a restart, the first marker stays. */
   onStart(): void {
     const { job, env } = this.owner
-    this.#start = { storeTime: env.entities.storeTime, localTime: env.clock.now() }
+    this.#start = { storeTime: this.entities.storeTime, localTime: env.clock.now() }
     if (!job.hasProgress) this.#report({ promiseStartedAt: this.#start.storeTime })
   }
 
   onSnooze(): void {
-    const { job, updates, startMarker } = this.owner
+    const { job, updates } = this.owner
+    const { startMarker } = this
     const hasOwnProgress = updates.reported !== this.#reported || (job.hasProgress && startMarker === undefined)
     if (this.#start !== null && !hasOwnProgress)
       this.#report({ promiseStartedAt: this.#start.storeTime, hasSnoozed: true })
@@ -26,7 +31,8 @@ export class PromiseTiming {
 
   /** Undefined if this run continues an earlier one instead of repeating it. All of the promise's time then counts. */
   get run(): EntityMessage['run'] {
-    const { job, env, updates, startMarker } = this.owner
+    const { job, env, updates } = this.owner
+    const { startMarker } = this
     const isContinued =
       job.hasProgress && (startMarker === undefined || startMarker.hasSnoozed || updates.steps !== null)
     if (this.#start === null || isContinued) return undefined

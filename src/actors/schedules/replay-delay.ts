@@ -3,14 +3,16 @@
  * schedule's list of unfinished jobs. Later ticks then see the replay, and the replay waits for the earlier jobs in the
  * list.
  */
-import type { ClaimedJob } from '../../backends/protocol/index.ts'
+
+import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { JobId } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { nonce } from '../../core/random.ts'
 import { toRecord } from '../../schedules/schedule.ts'
-import type { BackendActor } from '../kernel/backend-actor.ts'
+import type { JobActor, StartGate } from '../attempt/job-actor.ts'
+import { ackDelay } from '../attempt/start-gates.ts'
 import type { FiringContext } from './firing.ts'
 import { readSchedule } from './read-schedule.ts'
 import { findUnfinishedJobs } from './unfinished-runs.ts'
@@ -21,27 +23,23 @@ const BACKOFF_FRACTION = 0.25
 /** Ticks and other replays change the schedule at the same time. */
 const TRIES_MAX = 3
 
-/**
- * Resolves to the delay in milliseconds before a replay may start, or 0 if it may start now. Never rejects. For a job
- * that is not a replay of a schedule's job, returns null without calling the store.
- */
-export function replayDelay(
-  backend: BackendActor,
-  { random, warn }: Omit<FiringContext, 'backend'>,
-  job: ClaimedJob,
-): Promise<number> | null {
-  const origin = originOf(job.metadata)?.schedule
-  if (origin?.replayedAt === undefined) return null
-  const { id: scheduleId, replayedAt } = origin
-  return registerAndGetDelay({ backend, random, warn }, job, scheduleId, replayedAt).catch((error: unknown) => {
+export const waitForEarlierRuns: StartGate = (actor) => {
+  const origin = originOf(actor.job.metadata)?.schedule
+  return origin?.replayedAt === undefined ? null : delayReplay(actor, origin.id, origin.replayedAt)
+}
+
+async function delayReplay(actor: JobActor, scheduleId: string, replayedAt: number): Promise<Ack | null> {
+  const { env, job } = actor
+  const delayMs = await registerAndGetDelay(env, job, scheduleId, replayedAt).catch((error: unknown) => {
     // Only a later Holdfast version can read this schedule, so waiting would never end.
     if (isHoldfastError(error) && error.code === 'UNSUPPORTED') return 0
-    warn(
+    env.warn(
       { code: 'SCHEDULE_REPLAY_DELAYED', schedule_id: scheduleId, job_id: job.id, err: toFailure(error).message },
       'could not check whether a replay overlaps other jobs of its schedule; the check will be repeated',
     )
     return DELAY_MS.min
   })
+  return delayMs === 0 ? null : ackDelay(actor, delayMs)
 }
 
 async function registerAndGetDelay(

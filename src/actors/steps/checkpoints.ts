@@ -75,7 +75,7 @@ export class Checkpoints {
     const { payloadBytesMax } = owner.env
     this.owner = owner
     this.#leaseEpoch = leaseEpochOf(owner.job)
-    this.cache = new CheckpointCache(payloadBytesMax, owner.blobs && owner.env.backend.blobs?.above)
+    this.cache = new CheckpointCache(payloadBytesMax, owner.transfers && owner.env.backend.blobs?.above)
     this.order = new OrderedResults(defer)
   }
 
@@ -107,7 +107,7 @@ export class Checkpoints {
     for (;;) {
       try {
         const reply = storeCall()
-        void this.owner.blobs?.waits.runDuring(reply)
+        void this.owner.transfers?.waits.runDuring(reply)
         return await reply
       } catch (error) {
         postponeIfUnreadable(this.owner, error)
@@ -127,7 +127,7 @@ export class Checkpoints {
     const { jobSteps: page, nowMs } = await env.steps.read({ id: job.id, after: this.cache.last })
     if (page === null) throw leaseLost(job, 'the job no longer exists')
     const receivedAt = env.clock.monotonic()
-    const jobSteps = this.owner.blobs === undefined ? page : await this.#loadBlobs(page)
+    const jobSteps = this.owner.transfers === undefined ? page : await this.#loadBlobs(page)
     for (const { value } of [...jobSteps.steps, ...jobSteps.signals]) requireReadable(value)
     const filter = jobSteps.signals.length === 0 ? null : this.#openSignalFilter()
     const signals = filter === null ? jobSteps.signals : await filter.selectValid(jobSteps.signals)
@@ -223,7 +223,7 @@ export class Checkpoints {
    */
   holdResults<T>(write: Promise<T>): Promise<T> {
     this.#warnIfNearLimit()
-    void this.owner.blobs?.waits.runDuring(write)
+    void this.owner.transfers?.waits.runDuring(write)
     const isFirst = this.#unsettledWrites === 0
     if (!isFirst) write.catch(() => undefined)
     const settled = isFirst ? write : this.#writesSettled.then(() => write)

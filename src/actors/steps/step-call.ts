@@ -17,7 +17,7 @@ import { nestedStepError } from '../../steps/errors.ts'
 import { EnqueueKeys, type StepEnqueue, stepKey } from '../../steps/key.ts'
 import { RETRY_DELAY_MS_MAX, type StepSettings } from '../../steps/options.ts'
 import { encodeResult } from '../../steps/result.ts'
-import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
+import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import { failureOf } from '../attempt/user-values.ts'
 
 export type StepFunction = (step: StepInfo) => unknown
@@ -213,7 +213,7 @@ export class StepCall {
         const reason = new HoldfastError('TIMEOUT', problem, { details: { step: name, timeoutMs } })
         reject(reason)
         timeoutController.abort(reason)
-        warnIfHookMayOverlap(owner, `${problem}, and may still be running`)
+        owner.env.onOutlived(owner.job, `${problem}, and may still be running`)
       }, timeoutMs)
     })
     return Promise.race([result, timedOut]).finally(() => timers.clear(timer))

@@ -32,7 +32,7 @@ import {
 import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
 import { requireListedSignal } from '../../steps/signal-validation.ts'
 import { abortReason } from '../attempt/abort-reason.ts'
-import { type AttemptOwner, warnIfHookMayOverlap } from '../attempt/attempt-owner.ts'
+import type { AttemptOwner } from '../attempt/attempt-owner.ts'
 import { type Deferred, type Enqueued, newDeferred, type RunningSteps } from '../attempt/attempt-updates.ts'
 import { Checkpoints } from './checkpoints.ts'
 import { discardLateEvent, EventWait, UNSTORED_SIGNAL } from './event-wait.ts'
@@ -646,7 +646,7 @@ export class StepRun implements RunningSteps {
     const names = [...this.#running.keys()].filter((name) => !unawaited.includes(name))
     const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler finished before this step did', job.id)
     for (const call of this.#running.values()) call.stop(reason)
-    warnIfHookMayOverlap(this.#owner, 'a step was still running when its attempt ended', hasReturned)
+    this.#owner.env.onOutlived(this.#owner.job, 'a step was still running when its attempt ended', hasReturned)
     if (names.length === 0) return
     env.warn(
       { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, LOGGED_NAMES_MAX) },

@@ -204,7 +204,7 @@ export class SubJobCall {
     const { group } = call
     const requireWanted = (): void => (group.isDetached ? undefined : checkpoints.requireActive())
     const enqueue = () => prepared.enqueue(call, earlier !== null, requireWanted)
-    const send = () => checkpoints.owner.blobs?.send(enqueue, false) ?? enqueue()
+    const send = () => checkpoints.owner.transfers?.send(enqueue, false) ?? enqueue()
     let isMarked = false
     try {
       const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())

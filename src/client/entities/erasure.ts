@@ -3,8 +3,9 @@
  * sequence, so every timer and task belongs to the state that is being deleted. The message completes afterwards, and a
  * job is removed only after the jobs that were found through it. The next attempt therefore continues after a crash.
  */
-import type { ErasingAttempt } from '../../actors/attempt/attempt.ts'
+
 import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
+import type { ErasingAttempt } from '../../actors/entities/entity-service.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { decodeValue } from '../../backends/codec.ts'

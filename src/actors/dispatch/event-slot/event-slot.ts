@@ -112,7 +112,7 @@ export class EventSlot {
   }
 
   onStart(actor: JobActor): void {
-    if (actor.recordRead === null) return
+    if (actor.env.handlers.get(actor.job)?.entity === undefined) return
     this.postponed.delete(actor.job.id)
     if (!isTask(actor.job)) return
     this.#tasks.add(actor)

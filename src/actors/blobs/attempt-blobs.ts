@@ -1,27 +1,20 @@
 /** Keeps a slow or unavailable blob store from failing an attempt. Only the attempts of a client with `blobs` have one. */
+
 import type { Ack } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { Failure } from '../../core/job.ts'
 import { Stopwatch } from '../../core/time/stopwatch.ts'
+import { ackRelease, ackUnreadable } from '../attempt/attempt.ts'
+import { postponeIfUnreadable, type SlotLender, type Transfers } from '../attempt/attempt-owner.ts'
+import type { AckStep, JobActor } from '../attempt/job-actor.ts'
 import type { Blobs, UploadFailure } from '../kernel/blobs.ts'
-import { type AttemptOwner, postponeIfUnreadable } from './attempt-owner.ts'
+import type { FailedUploads } from './failed-uploads.ts'
 
 /** The aborts after which the worker must not hold the job for a whole outage. */
 const FINAL_ABORTS: readonly string[] = ['SHUTTING_DOWN', 'JOB_CANCELLED', 'LEASE_LOST']
 
-/** Lets other jobs use the slot of a running handler. `LentSlots` implements it. */
-export interface SlotLender {
-  /** True while the slot of the attempt is lent. */
-  has(attempt: AttemptOwner): boolean
-  lend(attempt: AttemptOwner): void
-  /** Resolves when an attempt whose slot is lent has one again. */
-  waitForSlot(attempt: AttemptOwner): Promise<void>
-  /** Counts the attempt as running again, even if no slot is free. Does nothing unless its slot is lent. */
-  takeBack(attempt: AttemptOwner): void
-}
-
-export class AttemptBlobs {
-  /** Runs while the attempt waits for a call and the client transfers a blob. */
+export class AttemptBlobs implements Transfers {
   readonly waits: Stopwatch
   #creditedMs = 0
   #isAborted = false
@@ -30,14 +23,12 @@ export class AttemptBlobs {
 
   constructor(
     private readonly blobs: Blobs,
-    private readonly owner: AttemptOwner,
-    private readonly leaveSlot: () => void,
-    private readonly slots: SlotLender | undefined,
+    private readonly owner: JobActor,
+    private readonly failedUploads: FailedUploads,
   ) {
     this.waits = new Stopwatch(blobs.busyTime)
   }
 
-  /** Returns the waiting time that has not been added to the timeout yet, in whole milliseconds. */
   takeCredit(): number {
     const creditMs = Math.ceil(this.waits.monotonic() - this.#creditedMs)
     this.#creditedMs += creditMs
@@ -57,11 +48,11 @@ export class AttemptBlobs {
    */
   onFailure(failure: UploadFailure): void {
     const { owner } = this
-    const { env, updates } = owner
-    env.failedUploads.report(owner, failure)
+    const { updates } = owner
+    this.failedUploads.report(owner, failure)
     if (owner.isOver) {
-      if (env.failedUploads.tryReserve(owner, Math.max(failure.bytes, updates.output?.pendingBytes ?? 0)))
-        this.leaveSlot()
+      if (this.failedUploads.tryReserve(owner, Math.max(failure.bytes, updates.output?.pendingBytes ?? 0)))
+        owner.hooks.leaveSlot?.(owner)
     } else if (failure.isLasting && owner.abortedBy === null) {
       updates.output?.growForOutage()
       if (updates.blocksHandler) postponeIfUnreadable(owner, failure.error)
@@ -69,9 +60,9 @@ export class AttemptBlobs {
     }
   }
 
-  /** Runs a `ctx` call that may upload values. */
   send<T>(call: () => Promise<T>, isUrgent: boolean): Promise<T> {
-    return this.slots === undefined ? call() : this.#sendOrLend(this.slots, call, isUrgent)
+    const { slots } = this.owner.hooks
+    return slots === undefined ? call() : this.#sendOrLend(slots, call, isUrgent)
   }
 
   /**
@@ -88,8 +79,8 @@ export class AttemptBlobs {
     const onFailure = (failure: UploadFailure): boolean => {
       if (!isPending || owner.isOver || owner.abortedBy !== null) return false
       hasFailed = true
-      env.failedUploads.report(owner, failure)
-      if (!slots.has(owner) && env.failedUploads.tryReserve(owner, failure.bytes)) slots.lend(owner)
+      this.failedUploads.report(owner, failure)
+      if (!slots.has(owner) && this.failedUploads.tryReserve(owner, failure.bytes)) slots.lend(owner)
       return mayOutlast && slots.has(owner)
     }
     try {
@@ -100,16 +91,16 @@ export class AttemptBlobs {
       isPending = false
       if (hasFailed && !owner.isOver) {
         slots.takeBack(owner)
-        env.failedUploads.remove(owner)
+        this.failedUploads.remove(owner)
       }
     }
   }
 
-  /** Called when the attempt is aborted or over, because the handler no longer waits for its upload. */
   takeSlotBack(): void {
-    if (this.slots?.has(this.owner) !== true) return
-    this.slots.takeBack(this.owner)
-    this.owner.env.failedUploads.remove(this.owner)
+    const { slots } = this.owner.hooks
+    if (slots?.has(this.owner) !== true) return
+    slots.takeBack(this.owner)
+    this.failedUploads.remove(this.owner)
   }
 
   onUpdateUploading(): void {
@@ -120,14 +111,41 @@ export class AttemptBlobs {
   /** A finished attempt keeps its share of the budget until its ack is ready. */
   onUpdateUploaded(): void {
     this.#isUploadingUpdate = false
-    if (!this.owner.isOver) this.owner.env.failedUploads.remove(this.owner)
+    if (!this.owner.isOver) this.failedUploads.remove(this.owner)
+  }
+
+  ackIfUnavailable({ code, message }: Failure): Ack | null {
+    const { env, job, durationMs } = this.owner
+    return code === 'BLOB_UNAVAILABLE' ? ackUnreadable(env, job, new HoldfastError(code, message), durationMs) : null
+  }
+
+  readonly uploadAck: AckStep = (ack, next) => {
+    const { owner } = this
+    const finish = (finalAck: Ack | null): void => {
+      this.failedUploads.remove(owner)
+      next(finalAck)
+    }
+    this.#keepLease()
+    const uploading = ack && this.#upload(ack)
+    if (uploading === null) finish(ack)
+    else
+      uploading.then(
+        (uploaded) => finish(uploaded ?? ackRelease(owner.env, owner.job, owner.durationMs)),
+        // The codec has failed, or the client is closed. The dispatcher handles both as it does for a small value.
+        () => finish(ack),
+      )
+  }
+
+  /** The lease must last until the remaining values are uploaded, however long the blob store is unavailable. */
+  #keepLease(): void {
+    this.owner.hooks.keeper.limit(this.owner, null)
   }
 
   /**
    * Uploads the large values of an ack, or returns null if it has none. The upload outlasts an outage, because the work
    * may be expensive to repeat. Resolves with null if it has not succeeded within `killGrace` of an abort.
    */
-  upload(ack: Ack): Promise<Ack | null> | null {
+  #upload(ack: Ack): Promise<Ack | null> | null {
     let isWanted = true
     const uploading = this.blobs.uploadAck(ack, {
       isWanted: () => isWanted,
@@ -139,8 +157,8 @@ export class AttemptBlobs {
     })
   }
 
-  /** Waits for the remaining live output. Resolves with false if it still needs an upload `killGrace` after an abort. */
   async waitForOutput(drained: Promise<void>): Promise<boolean> {
+    this.#keepLease()
     return (await this.#withGrace(drained, () => this.#isUploadingUpdate)) !== null
   }
 

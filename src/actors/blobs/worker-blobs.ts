@@ -1,0 +1,22 @@
+/** Attaches the blob store to a worker whose client has one. */
+import { isBlobRef } from '../../backends/value/blob-ref.ts'
+import type { JobActor, StartGate } from '../attempt/job-actor.ts'
+import { type Blobs, loadField } from '../kernel/blobs.ts'
+import { AttemptBlobs } from './attempt-blobs.ts'
+import type { FailedUploads } from './failed-uploads.ts'
+
+/** The input is loaded in the job's slot, so memory follows the slots and not the prefetched jobs. */
+export const loadBlobInput: StartGate = (actor) => (isBlobRef(actor.job.payload) ? load(actor) : null)
+
+/** After a failure the reference stays, and `requireReadableInput` postpones the job. */
+async function load(actor: JobActor): Promise<null> {
+  const job = await loadField(actor.env.backend, actor.job, 'payload')
+  if (!actor.isOver) actor.job = job
+  return null
+}
+
+export function attachBlobs(actor: JobActor, blobs: Blobs, failedUploads: FailedUploads): void {
+  const transfers = new AttemptBlobs(blobs, actor, failedUploads)
+  actor.transfers = transfers
+  actor.beforeAck(transfers.uploadAck)
+}
