@@ -35,6 +35,8 @@ export interface OpenedStore {
   reopen(): Promise<void>
   /** Advances the store's own clock, if it has one, to match the clock of the clients. */
   advance?(ms: number): Promise<void>
+  /** Stops the store's own clock, if it has one, at this time until `remove` is called. */
+  freeze?(atMs: number): void
   /** Prepares a server for a child process. A store without a server stops working for a process when it dies. */
   openForChild?(): ChildAccess
   /** Runs `work` in a transaction and rolls back if it rejects. Only stores with transactional enqueue provide this. */
@@ -61,11 +63,15 @@ export interface HarnessConnectOptions extends ConnectOptions {
 export class Harness {
   readonly store: OpenedStore
   #offsetMs = 0
+  #frozenAt: number | null = null
   #clients: Holdfast[] = []
   #raws: Backend[] = []
   readonly #workers: Worker[] = []
   readonly #children = new Map<Child, ChildAccess | undefined>()
-  readonly #clock: Clock = { now: () => Date.now() + this.#offsetMs, monotonic: () => performance.now() }
+  readonly #clock: Clock = {
+    now: () => (this.#frozenAt ?? Date.now()) + this.#offsetMs,
+    monotonic: () => performance.now(),
+  }
 
   constructor(store: OpenedStore) {
     this.store = store
@@ -80,6 +86,15 @@ export class Harness {
   async advance(ms: number): Promise<void> {
     this.#offsetMs += ms
     await this.store.advance?.(ms)
+  }
+
+  /**
+   * Stops the store's clock, so that only `advance` moves it and a stall cannot end a short delay or deadline. Timers
+   * and the clocks of child processes keep running.
+   */
+  freeze(): void {
+    this.#frozenAt ??= Date.now()
+    this.store.freeze?.(this.now())
   }
 
   async connect({ hints = true, wrap, ...options }: HarnessConnectOptions = {}): Promise<Holdfast> {

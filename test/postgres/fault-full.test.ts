@@ -9,6 +9,7 @@ import { eventsOf, gate, rejection, retryUntil } from '../support/event.ts'
 import { healthNaming } from '../support/health.ts'
 import { miscounts } from './dump.ts'
 import { PostgresStage } from './stage.ts'
+import { makeTables } from './support.ts'
 
 const stage = new PostgresStage()
 afterEach(() => stage.clear())
@@ -22,6 +23,8 @@ async function onFullDisk() {
   const disk = await FullDisk.make()
   stage.defer(() => disk.remove())
   const server = await stage.server({ env: disk.env, settings: { autovacuum: 'off' } })
+  // The short call deadline would also limit the migration.
+  await makeTables(server)
   const hf = await stage.client(server.url, { callDeadline: 1_000 })
   return { disk, server, hf }
 }

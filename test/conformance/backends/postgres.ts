@@ -43,6 +43,7 @@ export function postgresStore(): StoreUnderTest {
           await server.restart()
         },
         advance: async (ms) => clock.advance(ms),
+        freeze: (atMs) => clock.freeze(atMs),
         openForChild: () => {
           const name = `child-${randomBytes(6).toString('hex')}`
           const named = new URL(url)
@@ -66,7 +67,7 @@ export function postgresStore(): StoreUnderTest {
             await client.end()
           }
         },
-        remove: async () => {},
+        remove: async () => clock.set(clock.shiftMs),
       }
     },
   }

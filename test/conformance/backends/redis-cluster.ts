@@ -41,6 +41,7 @@ export function redisClusterStore(): StoreUnderTest {
           await cluster.inOrder()
         },
         advance: async (ms) => clock.advance(ms),
+        freeze: (atMs) => clock.freeze(atMs),
         openForChild: () => ({
           url: cluster.url,
           untilDrained: () => Promise.all(cluster.nodes.map((node) => node.command('PING'))),
@@ -51,7 +52,7 @@ export function redisClusterStore(): StoreUnderTest {
           const master = await cluster.masterOf(slotOf(key))
           await master.command('HSET', key, id, state)
         },
-        remove: async () => {},
+        remove: async () => clock.set(clock.shiftMs),
       }
     },
   }

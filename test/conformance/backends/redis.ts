@@ -35,13 +35,14 @@ export function redisStore(): StoreUnderTest {
         backend: (options) => openRedis({ ...options, location: parseRedisUrl(server.url) }, false),
         reopen: () => server.restart(),
         advance: async (ms) => clock.advance(ms),
+        freeze: (atMs) => clock.freeze(atMs),
         // Redis reads from all ready connections before it writes a reply.
         openForChild: () => ({ url: server.url, untilDrained: () => server.command('PING') }),
         damageState: async (jobId, state) => {
           const [queue = '', id = ''] = jobId.split('/')
           await server.command('HSET', new QueueKeys(namespace, queue).key('defs'), id, state)
         },
-        remove: async () => {},
+        remove: async () => clock.set(clock.shiftMs),
       }
     },
   }

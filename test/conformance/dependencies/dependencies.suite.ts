@@ -77,6 +77,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
     })
 
     it("lists a failed parent's children in the ack reply, and as due until they are notified", async () => {
+      harness().freeze()
       const raw = await harness().raw()
       const parent = await put(raw)
       const child = await putAfter(raw, [parent], { onFailure: 'run' })
@@ -273,6 +274,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
     })
 
     it('polls parents after 2 s, doubles the interval up to an hour, and stops once the child is released', async () => {
+      harness().freeze()
       const raw = await harness().raw()
       const parents = [await put(raw, { queue: 'a' }), await put(raw, { queue: 'b' })] as const
       const child = await putAfter(raw, parents)
@@ -289,6 +291,7 @@ export function dependenciesSuite({ harness }: SuiteContext): void {
     })
 
     it('registers nothing with a missing parent, and dead-letters the child after a minute', async () => {
+      harness().freeze()
       const raw = await harness().raw()
       const [gone] = [definition()]
       const child = await putAfter(raw, [gone], { onFailure: 'run' })

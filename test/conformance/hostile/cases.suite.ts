@@ -11,7 +11,6 @@ import { eventually, gate, nextEvent, within } from '../../support/event.ts'
 import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
-const LEASE_MS = 400
 /** Lease of a process that gets killed. The test expires it by advancing the clock. */
 const DEAD_LEASE_MS = 60_000
 /** Long enough to be renewed in time on a busy machine. */
@@ -64,7 +63,7 @@ export function casesSuite(context: SuiteContext): void {
         await eventually(() => file.runs().length === 1, 'the first is under way')
         await harness().killHolder(child, DEAD_LEASE_MS)
         const order: unknown[] = []
-        const worker = { handlers: [handle(task, (n) => order.push(n))], reap: 50, lease: LEASE_MS, concurrency: 3 }
+        const worker = { handlers: [handle(task, (n) => order.push(n))], reap: 50, concurrency: 3 }
         await harness().worker(hf, worker)
         await within(Promise.all(jobs.map((job) => job.result())), 'all three')
         expect(order).toEqual([1, 2, 3])
@@ -82,7 +81,6 @@ export function casesSuite(context: SuiteContext): void {
           handlers: [handle(task, () => 'again')],
           concurrency: 20,
           reap: 50,
-          lease: LEASE_MS,
         })
         const results = await Promise.all(jobs.map((job) => within(job.result(), 'the result')))
         expect(new Set(results)).toEqual(new Set(['again']))
@@ -116,11 +114,11 @@ export function casesSuite(context: SuiteContext): void {
         Array.from({ length: 50 }, (_, value) => ({ job: poison, input: { act: 'echo', value } })),
       )
       const bad = await hf.enqueue(poison, { act: 'exit', code: 9 })
-      const worker = await harness().worker(hf, { handlers: [inThread(poison, BEHAVIOUR)], concurrency: 2 })
+      await harness().worker(hf, { handlers: [inThread(poison, BEHAVIOUR)], concurrency: 2 })
       await within(Promise.all(good.map((job) => job.result())), 'the fifty', {
         progress: async () => (await hf.stats()).counts,
       })
-      if ((await hf.get(bad.id))?.state !== 'dlq') await nextEvent(worker, 'dead')
+      await eventually(async (see) => see((await hf.get(bad.id))?.state) === 'dlq', 'the dead letter')
       expect(await hf.get(bad.id)).toMatchObject({ state: 'dlq', attempts: 3 })
       for (const { failure } of await hf.attempts(bad.id)) expect(failure?.code).toBe('PANIC')
       expect((await hf.stats()).counts).toMatchObject({ completed: 50, dlq: 1 })
@@ -136,7 +134,7 @@ export function casesSuite(context: SuiteContext): void {
         left.open()
         throw new Error('an error of the cancelled handler')
       })
-      const worker = await harness().worker(hf, { handlers: [stubborn], lease: LEASE_MS, concurrency: 1 })
+      const worker = await harness().worker(hf, { handlers: [stubborn], concurrency: 1 })
       const job = await hf.enqueue(task, 'stubborn')
       await entered.passed
       const ended = nextEvent(worker, 'cancelled')
@@ -164,6 +162,7 @@ export function casesSuite(context: SuiteContext): void {
     })
 
     it("runs three attempts with the policy's delays, and flags the last attempt", async () => {
+      harness().freeze()
       const hf = await harness().connect()
       const seen: (readonly [attempt: number, isLast: boolean])[] = []
       const policy = retry.exponential({ attempts: 3, base: 1_000, jitter: 0 })
@@ -212,8 +211,8 @@ export function casesSuite(context: SuiteContext): void {
     it('applies priority to late, delayed and retried jobs', async () => {
       const hf = await harness().connect()
       await hf.enqueueMany(Array.from({ length: 5 }, (_, n) => ({ job: task, input: `low ${n}` })))
-      await hf.enqueue(task, 'delayed', { priority: 5, delay: '1s' })
-      await hf.enqueue(task, 'retried', { priority: 5, retry: retry.fixed(2, 1_000) })
+      await hf.enqueue(task, 'delayed', { priority: 5, delay: '1m' })
+      await hf.enqueue(task, 'retried', { priority: 5, retry: retry.fixed(2, '1m') })
       const order: unknown[] = []
       let failed = false
       const one = handle(task, (input, { attempt }) => {
@@ -229,7 +228,7 @@ export function casesSuite(context: SuiteContext): void {
         await worker.stop()
       }
       await stopAfter(() => failed)
-      await harness().advance(2_000)
+      await harness().advance(120_000)
       await hf.enqueue(task, 'late', { priority: 5 })
       const before = order.length
       await hf.runUntilEmpty({ handlers: [one], concurrency: 1 })

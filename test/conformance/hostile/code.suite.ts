@@ -65,6 +65,8 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
         const jobs = await hf.enqueueMany(Array.from({ length: 20 }, (_, n) => ({ job: task, input: n % 2 })))
         await within(Promise.allSettled(jobs.map((job) => job.result())), 'all jobs end')
         expect((await hf.stats()).counts).toMatchObject({ completed: 10, dlq: 10 })
+        // The client can read a result before the worker receives the reply to its ack.
+        await worker.stop()
         expect(heard.map(({ length }) => length)).toEqual([10, 10])
       })
     }

@@ -99,8 +99,9 @@ export function startsSuite({ harness }: SuiteContext): void {
       for (let deadlineMs = DEADLINE_MS; ; deadlineMs *= 2) {
         const { id } = await hf.enqueue(type, input, { retry: retry.none(), ...options(deadlineMs) })
         const came = await eventually(async () => {
-          const hasEnded = (await hf.get(id))?.state === 'dlq'
-          return hasStarted() ? 'in time' : hasEnded && 'too late'
+          const job = await hf.get(id)
+          // An earlier job may have started the module, so this job must also have been claimed.
+          return hasStarted() && job?.attempts === 1 ? 'in time' : job?.state === 'dlq' && 'too late'
         }, 'it begins')
         if (came === 'in time') return id
       }
@@ -133,10 +134,11 @@ export function startsSuite({ harness }: SuiteContext): void {
     })
 
     it.each([
-      // Long enough for the job to be claimed on a busy machine.
+      // Long enough for the validation to start.
       ['deadline', 'DEADLINE_EXCEEDED', 800],
       ['timeout', 'TIMEOUT', 20],
     ] as const)('inline: its %s passes while input validation blocks the event loop', async (limit, code, ms) => {
+      harness().freeze()
       let calls = 0
       const blocking = checkedBy((value) => {
         block(ms + 50)

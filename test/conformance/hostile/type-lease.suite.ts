@@ -109,10 +109,10 @@ export function typeLeaseSuite(context: SuiteContext): void {
 
     it('releases a job on stop without using an attempt', async () => {
       const hf = await harness().connect()
-      const short = defineJob('short', { lease: SHORT_MS })
+      const short = defineJob('short', { lease: SLOW_MS })
       const job = await hf.enqueue(short, null)
       const worker = await harness().worker(hf, { handlers: [handle(short, () => new Promise<string>(() => {}))] })
-      await isOwn(hf, job, SHORT_MS)
+      await isOwn(hf, job, SLOW_MS)
       await worker.stop({ deadline: 0 })
       expect(await states(hf, [job])).toEqual(['queued after 0'])
     })

@@ -47,6 +47,7 @@ export function deadLetterSuite({ harness }: SuiteContext): void {
     })
 
     it('exposes the input, failure and attempts of a dead-lettered job', async () => {
+      harness().freeze()
       const hf = await harness().connect()
       const before = Math.floor(harness().now())
       const { id } = await hf.enqueue(task, INPUT, {

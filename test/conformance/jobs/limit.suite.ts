@@ -111,6 +111,7 @@ export function limitSuite({ harness }: SuiteContext): void {
     })
 
     it('aborts the signal and dead-letters the job when the deadline passes during a run', async () => {
+      harness().freeze()
       const hf = await harness().connect()
       const handler = handle(task, async (_input, ctx) => {
         await new Promise((resolve) => ctx.signal.addEventListener('abort', resolve))

@@ -13,6 +13,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
   describe('retry policy', () => {
     // Guarantees: F3.
     it('resolves the policy in the order job, job definition, queue, worker', async () => {
+      harness().freeze()
       const hf = await harness().connect()
       const own = { retry: retry.fixed(11, '1s') }
       const contract = { retry: retry.fixed(12, '2s') }
@@ -76,6 +77,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
     }
 
     it('runs once with retry.none(), and four times 5 s apart with retry.fixed(4, 5s)', async () => {
+      harness().freeze()
       const hf = await harness().connect()
       const once = await hf.enqueue('task', null, { retry: retry.none() })
       const four = await hf.enqueue('task', null, { retry: retry.fixed(4, '5s') })
@@ -119,6 +121,7 @@ export function retryPolicySuite({ harness, capabilities }: SuiteContext): void 
     })
 
     it('passes the failure to a policy function and uses the policy that it returns', async () => {
+      harness().freeze()
       const hf = await harness().connect()
       const reported: unknown[] = []
       const handler = failing({

@@ -17,6 +17,7 @@ export function retrySuite({ harness }: SuiteContext): void {
   describe('retry', () => {
     // Guarantees: F2.
     it('backs off exponentially up to the cap: 1, 2, 4, 8, 16, 16 seconds', async () => {
+      harness().freeze()
       const policy = retry.exponential({ attempts: 8, base: '1s', cap: '16s', jitter: 0 })
       const wanted = [1, 2, 4, 8, 16, 16].map((seconds) => seconds * 1_000)
       expect(wanted.map((_, n) => retryDelayMs(policy, n + 1, systemRandom))).toEqual(wanted)

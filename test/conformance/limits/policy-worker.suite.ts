@@ -86,20 +86,13 @@ export function policyWorkerSuite(context: SuiteContext): void {
     it('waits for the next rate limit token without busy polling', async () => {
       const hf = await harness().connect()
       await hf.setPolicy('default', { rate: { limit: 20, per: '1s', burst: 1 } })
-      await hf.enqueueMany([1, 2, 3].map((input) => ({ job: task, input })))
-      const startedAt: number[] = []
-      const worker = await harness().worker(hf, {
-        handlers: [
-          handle(task, (input) => {
-            startedAt.push(performance.now())
-            return input
-          }),
-        ],
-        poll: '1h',
-      })
-      await eventually(() => startedAt.length === 3, 'three starts')
-      // The starts are at least 50 ms apart by the store's clock, but the test may observe the first of two late.
-      expect((startedAt[2] ?? 0) - (startedAt[0] ?? 0)).toBeGreaterThan(50)
+      const jobs = await hf.enqueueMany([1, 2, 3].map((input) => ({ job: task, input })))
+      const worker = await harness().worker(hf, { handlers: [handle(task, (input) => input)], poll: '1h' })
+      await eventually(async (see) => see((await hf.stats()).counts.completed) === 3, 'three runs')
+      // These are the store's times, because a handler may start long after its claim.
+      const attempts = await Promise.all(jobs.map(({ id }) => hf.attempts(id)))
+      const starts = attempts.flat().map(({ startedAt }) => startedAt)
+      expect(Math.max(...starts) - Math.min(...starts)).toBeGreaterThan(50)
       await worker.stop()
       expect((await hf.policy('default')).throttles[0]?.count).toBeLessThan(40)
     })

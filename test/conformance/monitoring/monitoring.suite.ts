@@ -12,7 +12,7 @@ import type { SuiteContext } from '../harness.ts'
 
 const task = defineJob<unknown>('task')
 const QUEUE = 'default'
-const DELAY_MS = 400
+const DELAY_MS = 60_000
 const [MINUTES, TENS] = SERIES_BUCKETS
 
 async function policyOf(raw: Backend, ...changes: readonly Omit<PolicyChange, 'queue'>[]): Promise<QueuePolicy | null> {

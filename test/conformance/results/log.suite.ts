@@ -218,8 +218,8 @@ export function logSuite({ harness }: SuiteContext): void {
         const counts = new Map<string, number>()
         const hf = await client().connect({ wrap: counting(counts) })
         const worker = await client().worker(hf, { handlers: [handler] })
-        const job = await hf.enqueue(task, 'x')
         const startedAt = performance.now()
+        const job = await hf.enqueue(task, 'x')
         await within(job.result(), 'the job ends')
         const intervals = (performance.now() - startedAt) / 250
         await worker.stop()

@@ -138,6 +138,7 @@ export function scheduleSuite({ harness }: SuiteContext): void {
     })
 
     it('lists due schedules in time order and returns the time until the next one', async () => {
+      harness().freeze()
       const raw = await harness().raw()
       const now = harness().now()
       const made = { later: now + HOUR, third: now + 3_000, first: now + 1_000, second: now + 2_000, never: null }

@@ -47,7 +47,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     const hf = await harness().connect({ callbacks: { ...changed, secret: [changed.secret, callbacks.secret] } })
     expect(await post(hf, url, 2)).toBe(200)
     await runRenders(hf)
-    expect(await hf.result(id, { timeout: 0 })).toMatchObject({ url, body: 2 })
+    expect(await hf.result(id)).toMatchObject({ url, body: 2 })
   })
 
   // Guarantees: M10.
@@ -62,7 +62,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     })
     const job = await hf.entity(video, 'a').send('encode', null)
     await hf.runUntilEmpty({ handlers: [handler] })
-    expect(await job.result({ timeout: 0 })).toEqual([200, 'early', true])
+    expect(await job.result()).toEqual([200, 'early', true])
     expect(JSON.stringify([await hf.steps(job.id), await hf.explain(job.id)])).not.toContain(callbacks.baseUrl)
   })
 

@@ -73,7 +73,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
     await deploy(hf, loop(1))
     const replay = await hf.replay(id, { resume: true })
     await deploy(hf, loop(-1))
-    expect(await replay.result({ timeout: 0 })).toEqual([false, false, false, false, false, true])
+    expect(await replay.result()).toEqual([false, false, false, false, false, true])
   })
 
   it.each([
@@ -102,7 +102,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
     await deploy(hf, version(false))
     await order.signal('packed')
     await deploy(hf, version(true))
-    expect(await order.result({ timeout: 0 })).toMatchObject({ value: false })
+    expect(await order.result()).toMatchObject({ value: false })
     expect(warnings.filter((each) => JSON.stringify(each).includes('PATCH_CONFLICT'))).toHaveLength(count)
   })
 
@@ -122,7 +122,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
     await deploy(hf, branches(false))
     for (const name of ['a', 'a:end', 'b:end']) await hf.signal(order.id, name)
     await deploy(hf, branches(true))
-    expect(await order.result({ timeout: 0 })).toEqual([true, false])
+    expect(await order.result()).toEqual([true, false])
   })
 
   it.each(['inline', 'thread', 'process'] as const)(
@@ -164,11 +164,11 @@ export function patchedSuite({ harness }: SuiteContext): void {
     await order.signal('shipped', 'done')
     check.mockClear()
     await deploy(hf, version(true))
-    await expect(order.result({ timeout: 0 })).rejects.toThrow("has since taken the job to 'charge'")
+    await expect(order.result()).rejects.toThrow("has since taken the job to 'charge'")
     expect(check).not.toHaveBeenCalled()
     const replay = await hf.replay(order.id, { resume: true })
     await deploy(hf, version(true))
-    expect(await replay.result({ timeout: 0 })).toBe('done')
+    expect(await replay.result()).toBe('done')
   })
 
   it.each([true, false])('survives a rollback, without warnings (the guard remains: %s)', async (hasGuard) => {
@@ -185,6 +185,6 @@ export function patchedSuite({ harness }: SuiteContext): void {
     await deploy(hf, version(false))
     await hf.signal(order.id, 'two')
     await deploy(hf, version(hasGuard ? null : true))
-    expect([await order.result({ timeout: 0 }), warnings]).toEqual([true, []])
+    expect([await order.result(), warnings]).toEqual([true, []])
   })
 }

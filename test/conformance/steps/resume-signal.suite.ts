@@ -33,7 +33,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       await run(hf, 1)
       const replay = await hf.replay(id, { resume: true })
       await run(hf)
-      expect(await replay.result({ timeout: 0 })).toEqual(payments)
+      expect(await replay.result()).toEqual(payments)
       expect((await hf.steps(id)).map(({ name }) => name)).toEqual(['start', 'paid:0'])
     })
 
@@ -58,7 +58,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty({ handlers })
       expect(await hf.signal(id, '\0', 'suspended')).toBe('delivered')
       await hf.runUntilEmpty({ handlers })
-      expect(await replay.result({ timeout: 0 })).toEqual(['dead', 'queued', 'suspended'])
+      expect(await replay.result()).toEqual(['dead', 'queued', 'suspended'])
     })
 
     it('does not take the signal of a sub-job for an escaped name', async () => {
@@ -70,7 +70,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       ]
       const job = await hf.enqueue(order, 0)
       for (const queue of ['default', 'escaped', 'default']) await hf.runUntilEmpty({ queues: [queue], handlers })
-      expect(await job.result({ timeout: 0 })).toBe('done')
+      expect(await job.result()).toBe('done')
     })
 
     it.each([{}, { resume: true }, { fromStep: 'start', queue: 'other' }, { resume: true, once: true }])(
@@ -85,7 +85,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
         await run(hf)
         expect(await hf.signal(id, 'paid', 900)).toBe('delivered')
         await run(hf)
-        expect(await replay.result({ timeout: 0 })).toEqual([new Date(5), 900])
+        expect(await replay.result()).toEqual([new Date(5), 900])
         expect(await hf.signal(id, 'paid', 'too late')).toBe('already_terminal')
       },
     )
@@ -101,7 +101,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       const third = await hf.replay(second.id, { resume: true })
       for (const key of ['a', 'b', 'c']) expect(await hf.signal(id, 'paid', key, { key })).toBe('stored')
       await run(hf)
-      expect(await third.result({ timeout: 0 })).toEqual(['a', 'b', 'c'])
+      expect(await third.result()).toEqual(['a', 'b', 'c'])
     })
 
     it('continues a job that was cancelled before it stored a step', async () => {
@@ -111,7 +111,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       const replay = await hf.replay(id, { resume: true })
       expect(await hf.signal(id, 'paid', 1)).toBe('stored')
       await run(hf)
-      expect(await replay.result({ timeout: 0 })).toEqual([1])
+      expect(await replay.result()).toEqual([1])
     })
 
     it('gives no signal to the plain replay of a cancelled job', async () => {
@@ -123,7 +123,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       expect(await hf.signal(id, 'paid', 'to the original')).toBe('already_terminal')
       await hf.signal(replay.id, 'paid', 'new')
       await run(hf)
-      expect(await replay.result({ timeout: 0 })).toEqual(['new'])
+      expect(await replay.result()).toEqual(['new'])
     })
 
     it('delivers each signal once while the replay is being created', async () => {
@@ -135,7 +135,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       for (const payment of payments) await hf.signal(id, 'paid', payment)
       const replay = await replaying
       await run(hf)
-      expect(await replay.result({ timeout: 0 })).toEqual(expect.arrayContaining(payments))
+      expect(await replay.result()).toEqual(expect.arrayContaining(payments))
     })
 
     it('finds the latest replay by the idempotency key of the first job', async () => {
@@ -162,7 +162,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       expect(await hf.signal(child.id, 'paid', 'late')).toBe('stored')
       await run(hf)
       const replay = (await hf.list({})).jobs.find(({ replayOf }) => replayOf === child.id)
-      expect(await hf.result(replay?.id ?? '', { timeout: 0 })).toEqual(['early', 'late'])
+      expect(await hf.result(replay?.id ?? '')).toEqual(['early', 'late'])
     })
 
     it('rejects a signal to the original id after the original job is removed', async () => {

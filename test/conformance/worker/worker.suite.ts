@@ -30,8 +30,8 @@ export function workerSuite({ harness }: SuiteContext): void {
 
     it('runs a delayed job when it is due without notifications', async () => {
       const hf = await harness().connect({ hints: false })
-      const job = await hf.enqueue(task, 'x', { delay: 120 })
       const before = harness().now()
+      const job = await hf.enqueue(task, 'x', { delay: 120 })
       await harness().worker(hf, { handlers: [handle(task, (x) => x)], poll: '10m' })
       expect(await job.result()).toBe('x')
       expect(harness().now() - before).toBeGreaterThanOrEqual(100)

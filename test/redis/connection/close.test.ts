@@ -3,12 +3,12 @@ import { execFile } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { Redis } from 'ioredis'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { locationOfClient } from '#dist/src/backends/redis/connection/client-location.js'
 import { openServers } from '#dist/src/backends/redis/connection/connect.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
-import { eventually } from '../../support/event.ts'
+import { eventually, within } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
@@ -137,7 +137,8 @@ test('lets the process exit after close while the server hangs, with no unhandle
     while (!store.isWaiting) await new Promise(setImmediate)
     console.log('ready')
   `
-  const child = promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], { timeout: 10_000 })
+  const child = promisify(execFile)(process.execPath, ['--input-type=module', '-e', script])
+  onTestFinished(() => void child.child.kill())
   let said = ''
   child.child.stdout?.on('data', (piece) => {
     said += String(piece)
@@ -145,7 +146,7 @@ test('lets the process exit after close while the server hangs, with no unhandle
   await eventually(() => said.includes('ready'), 'the child')
   proxy.set('blackhole')
   child.child.stdin?.write('go\n')
-  const { stdout, stderr } = await child
+  const { stdout, stderr } = await within(child, 'the exit', { idleMs: 10_000 })
   expect(JSON.parse(stdout.trim().split('\n').at(-1) ?? '')).toEqual(['STORE_UNAVAILABLE', 'STORE_TIMEOUT', 'CLOSED'])
   expect(stderr).toBe('')
 })

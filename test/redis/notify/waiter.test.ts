@@ -47,7 +47,7 @@ describe('a blocking wait', () => {
   })
 
   test.each([0, 1, 50])('returns null after a timeout of %i ms', async (timeoutMs) => {
-    expect(await within(store.pop(['l'], timeoutMs), 'the end', { idleMs: 1_000 })).toBeNull()
+    expect(await within(store.pop(['l'], timeoutMs), 'the end')).toBeNull()
   })
 
   test('returns null when the server unblocks it', async () => {
