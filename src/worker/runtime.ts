@@ -3,6 +3,7 @@
  * order. `start` resolves only when every actor is ready.
  */
 
+import type { CapacityLimits } from '../actors/admission/capacity.ts'
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import { newDeferred } from '../actors/attempt/attempt-updates.ts'
@@ -21,7 +22,6 @@ import { flushBriefly } from '../actors/dependencies/dependency-resolver.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
 import { POLL_FACTOR_MAX } from '../actors/dispatch/claim-timer.ts'
 import { Dispatcher } from '../actors/dispatch/dispatcher.ts'
-import type { DispatcherSize } from '../actors/dispatch/dispatcher-options.ts'
 import { Notifier } from '../actors/dispatch/notifier.ts'
 import { CLAIM_PAUSE_MS } from '../actors/dispatch/quarantine.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
@@ -55,6 +55,7 @@ import { logAttempt } from '../core/telemetry.ts'
 import { warnOncePerWorker } from '../core/warnings.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
 import type { RetryOption } from '../definitions/retry-policy.ts'
+import { DispatchFeatures } from './dispatch-features.ts'
 import {
   bindEngine,
   bindMiddleware,
@@ -90,6 +91,7 @@ export class Runtime {
   private readonly engine: WorkerEngine
   private readonly supervisor: Supervisor
   private readonly dispatcher: Dispatcher
+  private readonly features: DispatchFeatures
   readonly keeper: Keeper
   private readonly fleet: Fleet
   private readonly heartbeats: HeartbeatSender
@@ -108,7 +110,7 @@ export class Runtime {
   private readonly heldMessages: HeldMessages
   private readonly devices: DevicePool
   private readonly shutdownSignal: ShutdownSignal
-  private size: DispatcherSize
+  private size: CapacityLimits
   private readonly stopped = newDeferred()
   private stopping: Promise<void> | null = null
   private stopListening: () => void = () => {}
@@ -145,7 +147,7 @@ export class Runtime {
     const onRetry = (): void => this.dispatcher.wake()
     this.pool = newPool(engine, settings, {
       ...{ lost: this.lostSlotTracker, devices: this.devices, onRetry },
-      onStarted: (models) => this.dispatcher.jobs.admission.setModels(models),
+      onStarted: (models) => this.features.setModels(models),
       maxRunning: (handler) => maxRunning(this.size, handler),
     })
     const { keeper, keepers } = makeKeepers({
@@ -157,7 +159,7 @@ export class Runtime {
     const wake = (queue: string | null): void => inContext(() => this.partitionAssignment.onHint(queue))
     const group = new WorkerPeerGroup(this.fleet, settings, {
       canStandIn: () => this.dispatcher.canStandIn(),
-      hasDemands: () => this.dispatcher.capacity.hasDemands,
+      hasDemands: () => this.features.hasDemands,
       hasTopics: () => this.partitionAssignment.next() !== undefined,
     })
     const notifier = new Notifier(backend.backend, queues, wake, onCancel, group)
@@ -167,10 +169,11 @@ export class Runtime {
       declaredTopics: settings.topics,
       claimsAllPartitions: settings.isOneShot,
       onAssigned: (ownership) => {
-        const worker = { peers: this.fleet.peers, needsResources: this.dispatcher.jobs.capacity.hasDemands }
+        const worker = { peers: this.fleet.peers, needsResources: this.features.hasDemands }
         notifier.watchPartitions(ownership.topic, watchedPartitions(ownership, worker))
       },
       status: () => this.currentStatus,
+      onPartitions: (partitions) => this.features.setPartitions(partitions),
       onChange: (queue) => this.dispatcher.wake(queue),
     })
     const clockWatch = new ClockWatch(engine, {
@@ -195,12 +198,11 @@ export class Runtime {
     this.heldMessages = env.entities.heldMessages
     const waits = resultWaits(shared.timers)
     this.dispatcher = new Dispatcher({
-      ...{ backend, env, keeper, waits, wakeUps: notifier, queues, leaseMs, size: this.size, prefetch, pollMs },
-      lendsSlots: settings.lendsSlots,
+      ...{ backend, env, keeper, waits, wakeUps: notifier, queues, leaseMs, prefetch, pollMs },
+      concurrency: settings.concurrency,
       prefetchMode: (settings.prefetch ?? 0) > 0 ? 'lastAttempts' : 'safe',
       namespace: this.engine.namespace,
       namesAllQueues: settings.isOneShot,
-      partitions: () => this.partitionAssignment.next(),
       isPoller: () => locks.holds('poll'),
       mayClaim: () => this.mayClaim,
       onAcknowledged: (outcome, ackResult) => this.onAcknowledged(outcome, ackResult),
@@ -209,6 +211,11 @@ export class Runtime {
       onLost: (actor) => this.onLeaseLost(actor),
       onDeadlined: (ids) => this.onDeadlined(ids),
       onError: (error) => this.onCallFailed(error),
+    })
+    this.features = new DispatchFeatures(this.dispatcher, {
+      size: this.size,
+      lendsSlots: settings.lendsSlots,
+      postponements: settings.handlers.values().some(({ entity }) => entity) ? env.entities.postponements : null,
     })
     const reaper = new Reaper({
       ...{ backend, clock, leaseMs, timers, random, warn, retention, unknownTypeMs },
@@ -229,12 +236,13 @@ export class Runtime {
     this.shutdown = new Shutdown({ ...engine, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     this.waitingSlots = new WaitingSlots({
       ...{ backend, timers, warn, settings, dispatcher: this.dispatcher, waits },
+      admission: () => this.features.admission,
       actors: () => keeper.actors,
       onChange: () => this.heartbeats.heartbeatNow(),
     })
     this.usage = new UsageReporter({
       ...{ clock, timers: shared.timers, handlers: settings.handlers, pool: this.pool },
-      admission: () => this.dispatcher.jobs.admission,
+      admission: () => this.features.admission,
       size: () => this.size,
     })
     // A worker that is not claiming must not offer to own partitions, because they would stall.
@@ -380,10 +388,10 @@ export class Runtime {
       isDeadlocked: this.waitingSlots.isDeadlocked,
       moduleProblems: [
         ...(this.pool?.moduleFailures.problems ?? []),
-        ...this.dispatcher.jobs.admission.problems,
+        ...(this.features.admission?.problems ?? []),
         ...this.failedUploads.problems,
       ],
-      isOutOfResources: this.dispatcher.jobs.admission.isExhausted,
+      isOutOfResources: this.features.admission?.isExhausted === true,
       slowInputWarning: this.dispatcher.claims.sizeLimiter.slowInputWarning,
     })
   }
@@ -431,11 +439,11 @@ export class Runtime {
     this.engine.inContext(() => {
       this.devices.resize(size.resources)
       this.pool?.resize(size.concurrency)
-      this.dispatcher.resize(size)
+      this.features.resize(size)
       this.heartbeats.heartbeatNow()
     })
-    const fits = ({ active, concurrency, capacity }: Dispatcher): boolean =>
-      active <= Math.max(size.concurrency, concurrency) && !capacity.isOverbooked
+    const fits = ({ active, concurrency }: Dispatcher): boolean =>
+      active <= Math.max(size.concurrency, concurrency) && !this.features.admission?.capacity.isOverbooked
     await Promise.race([this.dispatcher.until(fits).then(() => this.devices.whenSettled()), this.stopped.promise])
   }
 
@@ -571,8 +579,8 @@ export class Runtime {
     const fields = { job_id: jobId, type, attempt, where, lost_slots: this.lostSlotTracker.count }
     if (change === 'lost') {
       this.engine.logger.warn(fields, 'a handler could not be stopped; its slot is lost until the handler finishes')
-      this.dispatcher.jobs.admission.keepFor(slot)
-    } else this.dispatcher.jobs.admission.release(slot)
+      this.features.admission?.keepFor(slot)
+    } else this.features.admission?.release(slot)
     this.dispatcher.wake()
     const event = { ...slot, workerId: this.settings.id, lostSlots: this.lostSlotTracker.count }
     this.events.emit(change === 'lost' ? 'slotLost' : 'slotRecovered', event)

@@ -1,6 +1,6 @@
 /** Gathers a worker's memory, CPU, pools, resources and handler limits for its heartbeats and metrics. */
-import type { Admission, HandlerStatus } from '../actors/dispatch/admission/admission.ts'
-import type { DispatcherSize } from '../actors/dispatch/dispatcher-options.ts'
+import type { Admission, HandlerStatus } from '../actors/admission/admission.ts'
+import type { CapacityLimits } from '../actors/admission/capacity.ts'
 import type { PoolActor, PoolStatus } from '../actors/pool/pool-actor.ts'
 import { type Clock, systemTimers, type Timers } from '../core/clock.ts'
 import { readProcessUsage, type TreeUsage } from '../core/programs/process-usage.ts'
@@ -22,8 +22,8 @@ export interface UsageSources {
   readonly timers: Timers
   readonly handlers: HandlerTable
   readonly pool: PoolActor<ThreadHandler> | null
-  readonly admission: () => Admission
-  readonly size: () => DispatcherSize
+  readonly admission: () => Admission | null
+  readonly size: () => CapacityLimits
 }
 
 export interface UsageReading extends Required<Pick<WorkerUsage, 'resources' | 'pools' | 'limitedHandlers'>> {
@@ -55,9 +55,9 @@ export class UsageReporter {
       resources: Object.entries(size.resources).map(([name, resource]) => ({
         name,
         capacity: sizeOf(resource),
-        used: admission.usedOf(name),
+        used: admission?.usedOf(name) ?? 0,
       })),
-      limitedHandlers: admission.handlerStatus().map((status) => this.#toHandlerUsage(status, size)),
+      limitedHandlers: admission?.handlerStatus().map((status) => this.#toHandlerUsage(status, size)) ?? [],
     }
   }
 
@@ -88,7 +88,7 @@ export class UsageReporter {
     return this.#cpu
   }
 
-  #toHandlerUsage(status: HandlerStatus, size: DispatcherSize): HandlerUsage {
+  #toHandlerUsage(status: HandlerStatus, size: CapacityLimits): HandlerUsage {
     const { handler, running, shortage, reservedFor, heldBy, isLoading } = status
     const needs = totalNeedsOf(handler)
     const holders = heldBy.length > 0 && { heldBy: heldBy.slice(0, HOLDERS_MAX) }

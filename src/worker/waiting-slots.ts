@@ -4,6 +4,7 @@
  * The same applies with free slots, if the waiting handlers hold the resources that the awaited jobs need.
  * Checks run only while the process has a pending wait.
  */
+import type { Admission } from '../actors/admission/admission.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { markHandler, type ResultWaits } from '../actors/attempt/result-waits.ts'
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
@@ -23,6 +24,7 @@ export interface WaitingSlotsOptions extends Pick<Engine, 'backend' | 'timers' |
   readonly settings: Pick<WorkerSettings, 'id' | 'queues' | 'handlers'>
   readonly waits: ResultWaits
   readonly dispatcher: Dispatcher
+  readonly admission: () => Admission | null
   readonly actors: () => readonly JobActor[]
   /** Called when `areAllWaiting` changes. */
   readonly onChange: () => void
@@ -75,7 +77,7 @@ export class WaitingSlots {
   }
 
   get #blockedHandlers(): readonly unknown[] {
-    const handlers = this.#options.dispatcher.jobs.admission.handlerStatus()
+    const handlers = this.#options.admission()?.handlerStatus() ?? []
     return handlers.flatMap(({ handler, shortage }) => (shortage === null ? [] : handler))
   }
 

@@ -1,5 +1,5 @@
 /** The limits of a worker that can change while it runs, and the validation of `worker.resize()`. */
-import type { DispatcherSize } from '../actors/dispatch/dispatcher-options.ts'
+import type { CapacityLimits } from '../actors/admission/capacity.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import type { Unset } from '../core/options/unset.ts'
@@ -30,7 +30,7 @@ export interface ResizeOptions {
 
 const OPTIONS = new Set(['concurrency', 'resources', 'handlers'])
 
-export function initialSize({ concurrency, resources, handlers }: WorkerSettings): DispatcherSize {
+export function initialSize({ concurrency, resources, handlers }: WorkerSettings): CapacityLimits {
   const limited = handlers
     .values()
     .flatMap((handler) => (handler.concurrency ? [[handler, handler.concurrency] as const] : []))
@@ -39,7 +39,7 @@ export function initialSize({ concurrency, resources, handlers }: WorkerSettings
 
 /** Returns how many attempts of a handler the worker can run at once. */
 export function maxRunning(
-  { concurrency, resources, handlerLimits }: DispatcherSize,
+  { concurrency, resources, handlerLimits }: CapacityLimits,
   handler: Handler<unknown>,
 ): number {
   const byNeeds = Object.entries(totalNeedsOf(handler)).map(([name, amount]) =>
@@ -49,7 +49,7 @@ export function maxRunning(
 }
 
 /** Returns the size after the change. Throws INVALID_ARGUMENT, so an invalid call changes nothing. */
-export function resized(size: DispatcherSize, options: ResizeOptions, { handlers }: WorkerSettings): DispatcherSize {
+export function resized(size: CapacityLimits, options: ResizeOptions, { handlers }: WorkerSettings): CapacityLimits {
   refuseUnknown(options, OPTIONS, 'options')
   const { concurrency = size.concurrency, handlers: limitsByType = {} } = options
   const changed = parseResources(options.resources, 'resources')

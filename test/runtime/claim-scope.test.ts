@@ -1,13 +1,16 @@
 /** Tests what a claim asks for, without a store: its scope, and the candidate queues on a store that scans beside claims. */
+
 import { describe, expect, it } from 'vitest'
+import { wantedJobs } from '#dist/src/actors/batches/batch-dispatch.js'
 import { scopeOfClaim } from '#dist/src/actors/dispatch/claim-scope.js'
 import { QueueOrder } from '#dist/src/actors/dispatch/queue-order.js'
 
 describe('the scope of a claim', () => {
-  const scope = ({ plan = {}, ...situation } = {}) =>
+  const scope = ({ plan: { starts = 20, ...plan } = {}, offset = 0, batches = null, burst = null } = {}) =>
     scopeOfClaim({
-      ...{ freeSlots: 20, candidates: ['a', 'b', 'c'], offset: 0, batches: null, burst: null, ...situation },
-      plan: { starts: 20, maxJobs: Number.POSITIVE_INFINITY, firstQueues: [], ...plan },
+      ...{ freeSlots: 20, candidates: ['a', 'b', 'c'], burst },
+      plan: { starts, offset, ...plan },
+      wanted: batches === null ? starts : wantedJobs(batches, starts, 20),
     })
 
   it('fills the free slots from the candidates', () => {

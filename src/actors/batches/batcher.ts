@@ -1,17 +1,19 @@
 /**
- * The dispatcher's interface to batches. It buffers the jobs of batch handlers, sizes the claims that fill batches,
+ * The waiting room of batches. It buffers the jobs of batch handlers, sizes the claims that fill batches,
  * starts batches and collects their finished attempts. A worker without batch handlers has no batcher.
  *
  * With one queue, the dispatcher's regular claims are simply larger. With several queues, a large claim could spill over
  * into a queue of single jobs. A regular claim that leaves a batch open is therefore followed by *fill claims*, which
  * name only that queue. They stop when a batch is full or a single job arrives, so that the other queues get their turn.
  */
+
 import type { Ack, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { groupBy } from '../../core/values/chunks.ts'
 import type { Handler } from '../../definitions/handler.ts'
 import type { AttemptEnvironment } from '../attempt/attempt.ts'
 import type { JobActor, JobHooks } from '../attempt/job-actor.ts'
+import type { FinishedAttempts, HandlerRoom } from '../dispatch/collaborators.ts'
 import { BatchBuffer, type BufferAccess } from './batch-buffer.ts'
 import { BatchRun } from './batch-run.ts'
 import { PauseCheck } from './pause-check.ts'
@@ -40,13 +42,7 @@ export interface BatcherOptions {
   readonly onChange: () => void
 }
 
-export interface FinishedAttempts {
-  /** An ack is null if the lease is lost. */
-  readonly attempts: { readonly actor: JobActor; readonly ack: Ack | null }[]
-  freedSlots: number
-}
-
-export class Batcher {
+export class Batcher implements HandlerRoom {
   private readonly buffer = new BatchBuffer()
   private readonly runs = new Map<JobActor, BatchRun>()
   private readonly demands = new Map<string, QueueDemand>()
@@ -62,13 +58,10 @@ export class Batcher {
   private readonly pauseCheck: PauseCheck
   private readonly surplus: SurplusBatches
   private readonly waitingLog: WaitingLog
+  /** The jobs of one claim share their hooks. */
+  private lastHooks: { readonly base: JobHooks; readonly own: JobHooks } | null = null
 
-  /** Returns null if the worker has no batch handler. */
-  static for(options: BatcherOptions): Batcher | null {
-    return options.env.handlers.values().some(({ batch }) => batch !== undefined) ? new Batcher(options) : null
-  }
-
-  private constructor(private readonly options: BatcherOptions) {
+  constructor(private readonly options: BatcherOptions) {
     const access: BufferAccess = {
       ...options,
       buffer: this.buffer,
@@ -85,7 +78,7 @@ export class Batcher {
   }
 
   /** The number of batches that wait for a slot. */
-  get readyCount(): number {
+  get slotsWanted(): number {
     return this.buffer.readyCount
   }
 
@@ -105,11 +98,14 @@ export class Batcher {
 
   /** The hooks for the actors of batch jobs. */
   hooksFrom(hooks: JobHooks): JobHooks {
-    return {
+    if (this.lastHooks?.base === hooks) return this.lastHooks.own
+    const own: JobHooks = {
       ...hooks,
       onOver: (actor, ack) => this.onAttemptFinished(actor, ack),
       onAbortedEarly: (actor) => this.onAbortedEarly(actor),
     }
+    this.lastHooks = { base: hooks, own }
+    return own
   }
 
   /** Buffers a claimed job. Returns false if there is no room, and the job must be released. */

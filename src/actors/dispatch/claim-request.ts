@@ -7,24 +7,22 @@
  * occupy all slots.
  */
 
-import { isLastChance, markBatchNonce, markNonce } from '../../backends/prefetch-rules.ts'
+import { isLastChance, markNonce } from '../../backends/prefetch-rules.ts'
 import type { Claim, ClaimResult, DeadRetention } from '../../backends/protocol/index.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { nonce } from '../../core/random.ts'
 import type { HandledTypes } from '../../definitions/handler-table.ts'
 import { crashCountsOf } from '../attempt/attempt.ts'
 import { deadRetentionOf } from '../maintenance/retention-request.ts'
-import type { AnyHandler } from './admission/capacity.ts'
-import type { PrefetchTarget } from './admission/claim-plan.ts'
 import { type ClaimScope, scopeOfClaim } from './claim-scope.ts'
 import { ClaimSizeLimiter } from './claim-size.ts'
 import type { ClaimTimes } from './claim-timer.ts'
 import type { ClaimedJobs } from './claimed-jobs.ts'
+import type { AnyHandler, ClaimDraft, ClaimRule, PrefetchSize } from './collaborators.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 import { DueBacklogWait } from './due-backlog-wait.ts'
-import type { EventClaim } from './event-slot/event-slot.ts'
-import { QueueOrder } from './queue-order.ts'
-import { WorkStealing } from './work-stealing.ts'
+import { queueOrderFor } from './queue-order.ts'
+import type { QueueRotation } from './queue-rotation.ts'
 
 /** Shorter jobs have finished before a peer could help with them. */
 const SLOW_JOB_MS = 50
@@ -34,9 +32,9 @@ export class ClaimRequests {
   /** A claim can dead-letter jobs whose deadline has passed, so it carries their retention. */
   private readonly deadRetention: DeadRetention
   private readonly types: HandledTypes
-  readonly queues: QueueOrder
-  private readonly stealing: WorkStealing
-  private readonly dueBacklogWait: DueBacklogWait
+  readonly queues: QueueRotation
+  /** Null until the store reports a due backlog. */
+  private dueBacklogWait: DueBacklogWait | null = null
   /** The claims since the queues were last empty. Null once the worker has filled its slots. */
   private burstClaims: number | null = null
   /** True if the last claim left slots free, so that peers get a share of a burst. */
@@ -45,8 +43,8 @@ export class ClaimRequests {
   hasUnannouncedQueues = false
   /** The number of upcoming claims that must not prefetch. */
   private claimsWithoutPrefetch = 0
-  /** The queue of the last claim, if that was a fill claim: one that names a single queue to complete a partial batch. */
-  filledQueue: string | null = null
+  /** The queue of the last claim, if a rule restricted it to one. */
+  onlyQueue: string | null = null
   /** True if the last claim left ready jobs behind, and its queues have no limits. */
   hasBacklog = false
   /** True if the next claim should ask for more jobs than there are free slots. */
@@ -57,10 +55,9 @@ export class ClaimRequests {
   constructor(
     private readonly options: DispatcherOptions,
     private readonly jobs: ClaimedJobs,
+    private readonly rules: readonly ClaimRule[],
   ) {
-    this.queues = new QueueOrder(options, options.backend.backend.limits.scansBesideClaims === true, options.env.clock)
-    this.stealing = new WorkStealing(options.env.clock, options.queues.length)
-    this.dueBacklogWait = new DueBacklogWait(options.env.clock, options.env.warn)
+    this.queues = queueOrderFor(options, options.backend.backend.limits.scansBesideClaims === true, options.env.clock)
     this.sizeLimiter = new ClaimSizeLimiter(options.leaseMs)
     this.deadRetention = deadRetentionOf(options.env.retention)
     this.types = options.env.handlers.handledBy()
@@ -73,19 +70,19 @@ export class ClaimRequests {
     if (this.sizeLimiter.slowInputWarning !== null)
       this.options.env.warn({ code: 'INPUT_TOO_HEAVY' }, this.sizeLimiter.slowInputWarning)
     if (jobs.some((job) => !this.jobs.mayPrefetch(job))) this.suspendPrefetch()
-    else if (this.filledQueue === null && this.claimsWithoutPrefetch > 0) this.claimsWithoutPrefetch -= 1
+    else if (this.onlyQueue === null && this.claimsWithoutPrefetch > 0) this.claimsWithoutPrefetch -= 1
     const { env, prefetchMode } = this.options
     this.hasLastAttemptBacklog =
       more && prefetchMode === 'safe' && jobs.some((job) => isLastChance(crashCountsOf(env, job)))
     const mayStopEarly = this.options.backend.backend.limits.scansBesideClaims === true && claim.queues.length > 1
     this.hasUnannouncedQueues = mayStopEarly && more && this.burstClaims !== null && !this.isSharing
-    // A fill claim does not cover the other queues.
-    if (this.filledQueue !== null) return
+    // Such a reply says nothing about the other queues.
+    if (this.onlyQueue !== null) return
     this.queues.recordReply(claim, result, hadAcks, durationMs)
     if (!more) this.burstClaims = 0
     else if (this.burstClaims !== null) this.burstClaims = this.isSharing ? this.burstClaims + 1 : null
-    this.stealing.recordReply(result)
-    this.dueBacklogWait.recordReply(result)
+    if (result.dueBacklogs !== undefined) this.dueBacklogWait ??= new DueBacklogWait(env.clock, env.warn)
+    this.dueBacklogWait?.recordReply(result)
     this.hasBacklog = more && limited === undefined && !this.queues.hasLimitedCandidate
     // In a queue with limits, a prefetched job would use up capacity that another worker could use to run a job.
     this.shouldPrefetch = this.hasBacklog && this.claimsWithoutPrefetch === 0
@@ -96,8 +93,8 @@ export class ClaimRequests {
    * prefetch. A queue with mixed jobs then releases at most about one job for each job that it runs.
    */
   private suspendPrefetch(): void {
-    const { prefetch, size } = this.options
-    this.claimsWithoutPrefetch = Math.max(this.queues.length, Math.ceil(prefetch / size.concurrency))
+    const { prefetch, concurrency, queues } = this.options
+    this.claimsWithoutPrefetch = Math.max(queues.length, Math.ceil(prefetch / concurrency))
     this.shouldPrefetch = false
   }
 
@@ -106,68 +103,56 @@ export class ClaimRequests {
     return (this.jobs.prefetch.averageMs ?? SLOW_JOB_MS) >= SLOW_JOB_MS
   }
 
-  /** Jobs beyond a handler's own `concurrency` stay in the store, unless the application has set `prefetch`. */
-  private readonly prefetchesFor = (handler: AnyHandler): boolean =>
-    this.options.prefetchMode === 'lastAttempts' || !this.jobs.capacity.demandOf(handler).has(handler)
+  /** True if the jobs of a burst must stay on this worker. */
+  get gathersJobs(): boolean {
+    return this.rules.some((rule) => rule.gathersJobs)
+  }
+
+  private readonly prefetchSize: PrefetchSize = (...load) =>
+    Math.min(this.jobs.prefetch.targetSize(...load), this.sizeLimiter.prefetchMax)
+
+  /** How many jobs beyond the free slots to claim from a backlog. */
+  private get jobsToPrefetch(): number {
+    if (this.rules.some((rule) => rule.stopsPrefetch)) return 0
+    return Math.min(this.jobs.prefetch.targetSize(this.jobs.slots.total), this.sizeLimiter.prefetchMax)
+  }
 
   /** Returns null if the worker has no capacity for another job. */
   next(): Claim | null {
-    const { env, queues, partitions, wakeUps } = this.options
-    const { capacity, admission, prefetch, batcher, wasSynchronous } = this.jobs
-    const { prefetchMax } = this.sizeLimiter
-    const target: PrefetchTarget = (handler, ...load) =>
-      this.prefetchesFor(handler) ? Math.min(prefetch.targetSize(...load), prefetchMax) : 0
-    // A prefetched job would start before a ready batch.
-    const mayPrefetch = this.shouldPrefetch && !batcher?.readyCount && env.handlers.values().some(this.prefetchesFor)
-    const toPrefetch = mayPrefetch ? Math.min(prefetch.targetSize(capacity.slots), prefetchMax) : 0
+    const { env, wakeUps } = this.options
+    const { slots, limits, prefetch, wasSynchronous } = this.jobs
+    const toPrefetch = this.shouldPrefetch ? this.jobsToPrefetch : 0
     // Synchronous handlers run one after another, so all jobs of a claim but the first are in effect prefetched.
-    const starts = capacity.claimable(toPrefetch, this.hasLastAttemptBacklog && wasSynchronous)
-    const plan = starts > 0 ? admission.planClaim(starts, toPrefetch > 0 ? target : null) : null
+    const isSerial = this.hasLastAttemptBacklog && wasSynchronous && slots.running === 0
+    const starts = (isSerial ? Math.min(slots.free, 1 - prefetch.size) : slots.free) + toPrefetch
+    if (starts <= 0) return null
+    const plan =
+      limits === null
+        ? { handlers: env.handlers.values(), starts }
+        : limits.planClaim(starts, toPrefetch > 0 ? this.prefetchSize : null)
     if (plan === null) return null
-    const { freeSlots } = capacity
-    const fillQueue = freeSlots > 0 && queues.length > 1 ? (batcher?.nextToFill() ?? null) : null
-    const batchQueue = queues.length === 1 ? (queues[0] ?? null) : fillQueue
-    const isFill = fillQueue !== null
-    this.filledQueue = fillQueue
-    const topics = isFill ? undefined : this.stealing.next(partitions?.())
-    const { queues: candidates, scan }: Pick<Claim, 'queues' | 'scan'> = isFill
-      ? { queues: [fillQueue] }
-      : this.queues.next(this.shouldPrefetch, topics !== undefined)
-    // A batch handler needs the jobs of a burst in one place.
-    const claims = batcher === null && this.areJobsSlow ? this.burstClaims : null
-    const scope = scopeOfClaim({
-      plan,
-      freeSlots,
-      candidates,
-      burst: claims === null ? null : { workers: wakeUps.groupSize, claims },
-      // With demands, only some claims name a given type. In a rotation, those could always start at the same queue.
-      offset: capacity.hasDemands ? env.random.next() : 0,
-      batches:
-        batcher === null || batchQueue === null
-          ? null
-          : { isFill, jobsFor: (slots) => batcher.claimLimit(batchQueue, slots) },
-    })
+    const draft: ClaimDraft = { starts: plan.starts, wanted: plan.starts, nonce: nonce(env.random) }
+    for (const rule of this.rules) rule.shapeClaim?.(draft)
+    this.onlyQueue = draft.onlyQueue ?? null
+    const { queues: candidates, scan }: Pick<Claim, 'queues' | 'scan'> =
+      this.onlyQueue === null
+        ? this.queues.next(this.shouldPrefetch, draft.listsAllQueues === true)
+        : { queues: [this.onlyQueue] }
+    const claims = this.areJobsSlow && !this.gathersJobs ? this.burstClaims : null
+    const burst = claims === null ? null : { workers: wakeUps.groupSize, claims }
+    const scope = scopeOfClaim({ plan, freeSlots: slots.free, candidates, wanted: draft.wanted, burst })
     this.isSharing = scope.isSharing
-    return Object.assign(this.build(scope, plan.handlers, batcher !== null), topics, scan && { scan })
+    return Object.assign(this.build(scope, plan.handlers, draft.nonce), draft.fields, scan && { scan })
   }
 
-  /** Builds a claim of the event slot. Its reply says nothing about other jobs, and must not be recorded. */
-  forEvents({ queue, machines, lifted }: EventClaim): Claim {
-    return {
-      ...this.build({ queues: [queue], limit: 1, isPrefetching: false }, machines, false),
-      omitsHandlers: true,
-      lifted,
-    }
-  }
-
-  private build(
+  /** Adds the fields that regular and extra claims share. */
+  build(
     { queues, limit, isPrefetching }: Omit<ClaimScope, 'isSharing'>,
     handlers: readonly AnyHandler[],
-    hasBatches: boolean,
+    claimNonce: string,
   ): Claim {
     const { backend, env, leaseMs, prefetchMode } = this.options
-    const claimNonce = hasBatches ? markBatchNonce(nonce(env.random)) : nonce(env.random)
-    const claimable = env.entities.postponements.claimable(handlers)
+    const claimable = this.rules.reduce((rest, rule) => rule.claimable?.(rest) ?? rest, handlers)
     const omitsHandlers = claimable.length < env.handlers.values().length
     return {
       workerId: env.workerId,
@@ -177,7 +162,7 @@ export class ClaimRequests {
       leaseMs,
       ...(omitsHandlers ? { ...env.handlers.handledBy(claimable), omitsHandlers } : this.types),
       ...this.deadRetention,
-      ...this.dueBacklogWait.nextClaimFields(),
+      ...this.dueBacklogWait?.nextClaimFields(),
     }
   }
 
@@ -185,8 +170,10 @@ export class ClaimRequests {
   timesAfter({ unavailable, throttled }: ClaimResult): ClaimTimes {
     const { nextDueAt, nextScanAt, lastScanAt, waitsForToken } = this.queues
     const retryInMs = unavailable === undefined ? Number.POSITIVE_INFINITY : DEFAULTS.unavailableRetryMs
-    const checkAt = this.options.env.clock.monotonic() + Math.min(retryInMs, this.stealing.dueInMs ?? retryInMs)
-    const isThrottled = throttled?.filter(({ reason }) => reason === 'RATE_EXCEEDED').length === this.queues.length
+    const checkInMs = this.rules.reduce((inMs, { dueInMs }) => Math.min(inMs, dueInMs ?? inMs), retryInMs)
+    const checkAt = this.options.env.clock.monotonic() + checkInMs
+    const isThrottled =
+      throttled?.filter(({ reason }) => reason === 'RATE_EXCEEDED').length === this.options.queues.length
     return {
       isThrottled,
       waitsForToken,

@@ -1,26 +1,22 @@
 /**
- * Owns the job actors of one dispatcher from their claim until their attempt ends, and starts them as the capacity allows.
+ * Owns the job actors of one dispatcher from their claim until their attempt ends, and starts them as slots become free.
  *
- * Single jobs wait in `Prefetch`. A suspected poison job, which may have crashed a worker before, waits in `Quarantine`.
- * Jobs of batch handlers wait in the `Batcher` until their batch is ready, and a batch then uses one slot. If the
- * promises of machines use up a limit, the `EventSlot` runs their events beyond it.
+ * Until it starts, each job is in a waiting room. Most jobs wait in `Prefetch`. A suspected poison job, which may have
+ * crashed a worker before, waits in `Quarantine`. A feature can add a `HandlerRoom` for the jobs of its handlers.
  */
+
 import { isSuspect, mayPrefetch, prefetchModeOf } from '../../backends/prefetch-rules.ts'
-import type { Ack, ClaimedJob, LiftedLimits } from '../../backends/protocol/index.ts'
-import { isTask } from '../../entities/task.ts'
+import type { Ack, ClaimedJob } from '../../backends/protocol/index.ts'
 import { ackRelease, crashCountsOf } from '../attempt/attempt.ts'
 import { JobActor, type JobHooks } from '../attempt/job-actor.ts'
-import { Batcher } from '../batches/batcher.ts'
 import type { AckQueue } from './ack-queue.ts'
-import { Admission } from './admission/admission.ts'
-import { Capacity } from './admission/capacity.ts'
-import type { DispatcherMessage, DispatcherOptions, DispatcherSize } from './dispatcher-options.ts'
-import { appliesTo, EventSlot } from './event-slot/event-slot.ts'
-import { LentSlots } from './lent-slots.ts'
+import type { HandlerRoom, JobListener, StartLimits, WaitingRoom } from './collaborators.ts'
+import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { MAX_WAIT_MS, Prefetch } from './prefetch.ts'
 import { Quarantine, type QuarantineHost } from './quarantine.ts'
 import type { RecallReason } from './recall.ts'
 import { ackInterruption } from './restart-loop.ts'
+import { Slots } from './slots.ts'
 import { TimeSlice } from './time-slice.ts'
 
 interface Host extends QuarantineHost {
@@ -31,22 +27,24 @@ interface Host extends QuarantineHost {
   onAttemptEnded(actor: JobActor, freesMore: boolean): void
 }
 
+/** Finds a place for a claimed job. Returns false if there is none, and the job must be released. */
+type Placement = (actor: JobActor, now: number) => boolean
+
 export class ClaimedJobs {
-  readonly capacity: Capacity
-  readonly admission: Admission
+  readonly slots: Slots
   readonly prefetch: Prefetch
   readonly quarantine: Quarantine
-  readonly batcher: Batcher | null
-  readonly eventSlot: EventSlot | null
-  /** Attempts that have left their slots, and still wait for the blob store. */
-  readonly uploading = new Set<JobActor>()
-  private readonly lentSlots: LentSlots | undefined
+  private readonly rooms: WaitingRoom[]
+  private readonly handlerRooms: HandlerRoom[] = []
+  /** Null while every job needs only a slot. */
+  limits: StartLimits | null = null
+  /** Attempts that have left their slots, but have no ack yet. */
+  readonly withoutSlot = new Set<JobActor>()
+  private readonly hooks: JobHooks
   /** True if the last attempt finished without waiting for a timer or I/O. */
   wasSynchronous = false
   isDraining = false
   private readonly slice: TimeSlice
-  /** Single jobs start first, and could otherwise use up every slice while a batch waits. */
-  private readonly batchSlice: TimeSlice
   /** The recalls that arrived while a claim was unanswered. Matching jobs in its reply are released. */
   private pendingRecalls: ((job: ClaimedJob) => boolean)[] = []
 
@@ -54,65 +52,58 @@ export class ClaimedJobs {
     private readonly options: DispatcherOptions,
     private readonly host: Host,
     private readonly ackQueue: AckQueue,
+    private readonly listeners: readonly JobListener[],
   ) {
-    const { env, queues } = options
-    const wake = (queue?: string): void => host.wake(queue)
-    const capacity = new Capacity(env.handlers.values(), options.size, {
-      suspects: () => (this.quarantine.hasWaiting ? 1 : 0),
-      singleJobs: () => this.prefetch.size,
-      readyBatches: () => this.batcher?.readyCount ?? 0,
-    })
-    this.capacity = capacity
-    this.lentSlots = options.lendsSlots ? new LentSlots(capacity, this.uploading, wake) : undefined
-    this.admission = new Admission({
-      ...{ env, queues, capacity, wake },
-      readyBatches: () => this.batcher?.readyJobs ?? [],
-      leased: () => options.keeper.actors,
-      groupSize: () => (options.namesAllQueues === true ? 1 : options.wakeUps.groupSize),
-      onChecked: () => host.tell({ type: 'modelsChecked' }),
-    })
     this.prefetch = new Prefetch(options.prefetch, options.prefetchMode)
-    this.slice = new TimeSlice(env, () => host.tell({ type: 'wake' }))
-    this.batchSlice = new TimeSlice(env, () => host.tell({ type: 'wake' }))
     this.quarantine = new Quarantine(options, host)
-    this.eventSlot = EventSlot.for(options, { capacity, admission: this.admission, wake })
-    this.batcher = Batcher.for({
-      env,
-      claimJobs: options.backend.backend.limits.claimJobs,
-      waitsForJobs: options.namesAllQueues !== true,
-      concurrency: () => capacity.slots,
-      begin: (actors, now, start) => this.admission.begin(actors, now, start),
-      release: (actors) => this.releaseUnstarted(actors),
-      onChange: () => host.tell({ type: 'batchesChanged' }),
-    })
+    this.rooms = [this.prefetch, this.quarantine]
+    this.slots = new Slots(options.concurrency, this.rooms, this.quarantine)
+    this.slice = new TimeSlice(options.env, () => host.tell({ type: 'wake' }))
+    this.hooks = {
+      claimedAt: 0,
+      keeper: options.keeper,
+      extensions: options.extensions,
+      ackInterruption,
+      onOver: (actor, ack) => host.tell({ type: 'attemptFinished', actor, ack }),
+      leaveSlot: (actor) => this.leaveSlot(actor),
+    }
+  }
+
+  addRoom(room: HandlerRoom): void {
+    this.rooms.push(room)
+    this.handlerRooms.push(room)
+  }
+
+  addHooks(hooks: Partial<JobHooks>): void {
+    Object.assign(this.hooks, hooks)
+  }
+
+  private roomOf(job: ClaimedJob): HandlerRoom | undefined {
+    return this.handlerRooms.find((room) => room.handles(job))
   }
 
   /** True if no job is running or waiting. */
   get isEmpty(): boolean {
-    return (
-      this.capacity.freeSlots === this.capacity.slots && this.batcher?.isEmpty !== false && this.uploading.size === 0
-    )
+    const { slots, withoutSlot, handlerRooms } = this
+    return slots.free === slots.total && withoutSlot.size === 0 && handlerRooms.every((room) => room.isEmpty)
   }
 
-  /** Counts the jobs of handlers that had no limit until now, and releases the unstarted jobs that exceed a limit. */
-  resize(size: DispatcherSize): void {
-    const { capacity, admission } = this
-    capacity.resize(size)
-    if (capacity.running >= capacity.slots) this.releaseUnstarted(this.quarantine.takeWaiting())
-    for (const actors of this.batcher?.runningBatches ?? []) admission.hold(actors)
-    for (const actor of this.options.keeper.actors) if (actor.isActive) admission.hold([actor])
+  /** Releases the unstarted jobs that no longer fit. The `limits` must already have their new size. */
+  resize(concurrency: number): void {
+    const { slots, limits, quarantine, prefetch } = this
+    slots.total = concurrency
+    if (slots.running >= slots.total) this.releaseUnstarted(quarantine.takeMatching(() => true))
+    if (limits === null) return
     const exceedsLimit = (actor: JobActor): boolean => {
-      admission.release(actor)
-      return !admission.tryAdmit(actor)
+      limits.release(actor)
+      return !limits.tryAdmit(actor)
     }
-    this.releaseUnstarted([...this.quarantine.takeWaiting(exceedsLimit), ...this.prefetch.takeMatching(exceedsLimit)])
+    this.releaseUnstarted([...quarantine.takeMatching(exceedsLimit), ...prefetch.takeMatching(exceedsLimit)])
   }
 
   /** Releases the jobs that have not started, and any that arrive later. */
   drain(): void {
     this.isDraining = true
-    this.admission.stop()
-    this.eventSlot?.stop()
     this.prefetch.clearTimers(this.options.env.timers)
     this.releaseBuffered(() => true)
   }
@@ -120,15 +111,14 @@ export class ClaimedJobs {
   /** See `Dispatcher.recall`. `pendingLimit` is the limit of an unanswered claim, if there is one. */
   recall(isInScope: (job: ClaimedJob) => boolean, reason: RecallReason, pendingLimit: number | undefined): void {
     const { env, keeper } = this.options
-    // A release does not refund rate limit tokens. Batch jobs and suspected poison jobs wait in the worker even if
-    // their queue has a rate limit, so a policy change treats them as running.
+    // A release does not refund rate limit tokens. Suspected poison jobs and the jobs of a `HandlerRoom` wait in the
+    // worker even if their queue has a rate limit, so a policy change treats them as running.
     const matches = (job: ClaimedJob): boolean =>
-      isInScope(job) &&
-      (reason === 'paused' || !(isSuspect(crashCountsOf(env, job)) || this.batcher?.handles(job) === true))
+      isInScope(job) && (reason === 'paused' || !(isSuspect(crashCountsOf(env, job)) || this.roomOf(job) !== undefined))
     const isRecalled = ({ job }: JobActor): boolean => matches(job)
     // A new limit recalls only claims that prefetch. Other claims may have spent rate limit tokens, which a release
     // does not refund.
-    if (pendingLimit !== undefined && (reason === 'paused' || pendingLimit > this.capacity.freeSlots))
+    if (pendingLimit !== undefined && (reason === 'paused' || pendingLimit > this.slots.free))
       this.pendingRecalls.push(matches)
     this.releaseBuffered(isRecalled)
     if (reason === 'paused') for (const actor of keeper.actors.filter(isRecalled)) actor.releaseIfValidating()
@@ -140,28 +130,19 @@ export class ClaimedJobs {
     return mayPrefetch(job, prefetchMode) && mayPrefetch(crashCountsOf(env, job), prefetchMode)
   }
 
-  /**
-   * Accepts claimed jobs. They all pass through the prefetch buffer, the batcher or the quarantine, even if a slot is
-   * free. Only a claim of the event slot has `lifted`.
-   */
-  admit(jobs: readonly ClaimedJob[], claimedAt: number, lifted?: LiftedLimits): void {
-    const { env, keeper, extensions } = this.options
-    const onOver: JobHooks['onOver'] = (actor, ack) => this.host.tell({ type: 'attemptFinished', actor, ack })
-    const { leaveSlot, lentSlots: slots } = this
-    const hooks = { claimedAt, onOver, keeper, extensions, ackInterruption, leaveSlot, slots }
+  /** Accepts claimed jobs. By default they all pass through a waiting room, even if a slot is free. */
+  admit(jobs: readonly ClaimedJob[], claimedAt: number, place: Placement = this.tryHold): void {
+    const { env, keeper } = this.options
+    const hooks = { ...this.hooks, claimedAt }
     const now = env.clock.monotonic()
-    const batchHooks = this.batcher?.hooksFrom(hooks) ?? hooks
     // The jobs behind a refused job are released too, because they would otherwise overtake it.
     let isRefused = false
     for (const job of jobs) {
       // @guard worker-refuses-unsafe-prefetch
       isRefused ||= !this.mayPrefetch(job) && prefetchModeOf(job.token) !== null
-      const actor = new JobActor(job, env, this.batcher?.handles(job) === true ? batchHooks : hooks)
+      const actor = new JobActor(job, env, this.roomOf(job)?.hooksFrom(hooks) ?? hooks)
       const isRecalled = this.pendingRecalls.length > 0 && this.pendingRecalls.some((matches) => matches(job))
-      if (this.isDraining || isRecalled || isRefused) this.releaseUnstarted([actor])
-      else if (lifted !== undefined) this.admitToEventSlot(actor, lifted, now)
-      else if (this.tryBuffer(actor, now)) keeper.hold(actor)
-      else this.releaseUnstarted([actor])
+      if (this.isDraining || isRecalled || isRefused || !place(actor, now)) this.releaseUnstarted([actor])
     }
     if (this.pendingRecalls.length > 0) this.pendingRecalls = []
     if (jobs[0] !== undefined) this.options.onStoreTime?.(Number.parseInt(jobs[0].token, 10) / 1000)
@@ -169,26 +150,11 @@ export class ClaimedJobs {
     if (jobs.length > 0) keeper.verifyClaim(claimedAt)
   }
 
-  /** A job that fits within all limits takes a regular slot. A task or a suspected poison job must wait for one. */
-  private admitToEventSlot(actor: JobActor, lifted: LiftedLimits, now: number): void {
-    const { eventSlot, options } = this
-    const { env, job } = actor
-    if (this.capacity.freeSlots > 0 && !appliesTo(lifted, job.concurrencyKey) && this.tryBuffer(actor, now))
-      options.keeper.hold(actor)
-    else if (eventSlot === null || eventSlot.isOccupied) this.releaseUnstarted([actor])
-    else if (isTask(job) || isSuspect(crashCountsOf(env, job))) {
-      this.admission.release(actor)
-      this.ackQueue.add({ actor, ack: { ...ackRelease(env, job, null), delayMs: eventSlot.postpone(actor) } })
-    } else {
-      options.keeper.hold(actor)
-      eventSlot.occupy(actor)
-      this.capacity.running += 1
-      this.host.counts.started += 1
-      // The lease of a late claim is verified first.
-      void Promise.resolve()
-        .then(() => actor.renewIfStalled())
-        .then(() => actor.start(env.clock.monotonic()))
-    }
+  /** Puts a job in its waiting room, and keeps its lease. */
+  readonly tryHold: Placement = (actor, now) => {
+    const isBuffered = this.tryBuffer(actor, now)
+    if (isBuffered) this.options.keeper.hold(actor)
+    return isBuffered
   }
 
   /**
@@ -196,14 +162,15 @@ export class ClaimedJobs {
    * jobs than requested if a claim was resent and the original also arrived.
    */
   private tryBuffer(actor: JobActor, now: number): boolean {
-    const { emptySlots } = this.capacity
+    const emptySlots = this.slots.empty
     const needsQuarantine = isSuspect(crashCountsOf(actor.env, actor.job))
-    if (!needsQuarantine && this.batcher?.handles(actor.job) === true) return this.batcher.add(actor, now)
-    this.batcher?.passed(actor.job)
-    if (!this.admission.tryAdmit(actor)) return false
+    const room = this.roomOf(actor.job)
+    if (room !== undefined && !needsQuarantine) return room.add(actor, now)
+    for (const other of this.handlerRooms) other.passed(actor.job)
+    if (this.limits?.tryAdmit(actor) === false) return false
     if (needsQuarantine) return emptySlots > 0 && this.quarantine.add(actor)
     if (!this.prefetch.hasRoom(emptySlots)) return false
-    // A claim for batches can also return more single jobs than there are slots.
+    // A claim that is sized for a `HandlerRoom` can return more other jobs than there are slots.
     if (this.prefetch.size >= emptySlots && !this.mayPrefetch(actor.job)) return false
     this.prefetch.add(actor, now)
     return true
@@ -214,38 +181,33 @@ export class ClaimedJobs {
    * call is in flight.
    */
   fillSlots(): void {
-    this.lentSlots?.serve()
-    this.admission.serveWaiting()
-    while (this.capacity.running < this.capacity.slots && (this.quarantine.hasWaiting || this.prefetch.size > 0)) {
+    const { slots, quarantine, prefetch } = this
+    for (const listener of this.listeners) listener.beforeStarts?.()
+    while (slots.running < slots.total && (quarantine.slotsWanted > 0 || prefetch.size > 0)) {
       const now = this.options.env.clock.monotonic()
       if (this.isCatchingUp(now)) return
-      if (!this.slice.mayStart(now)) break
-      const suspect = this.quarantine.start()
-      const actor =
-        suspect ?? (this.capacity.emptySlots > 0 ? this.prefetch.take(this.admission.hasResources) : undefined)
+      const actor = this.slice.mayStart(now) ? this.takeNext() : undefined
       if (actor === undefined) break
-      this.capacity.running += 1
-      this.host.counts.started += 1
-      this.eventSlot?.onStart(actor)
-      if (this.batcher?.handles(actor.job) === true) this.batcher.start([actor], now)
-      else this.admission.begin([actor], now, (startedAt) => actor.start(startedAt))
+      this.start(actor, now)
     }
-    if (this.batcher !== null) this.startBatches(this.batcher)
+    for (const listener of this.listeners) listener.afterStarts?.()
   }
 
-  private startBatches(batcher: Batcher): void {
-    while (batcher.readyCount > 0 && this.batchSlots > 0 && this.batchSlice.mayStart()) {
-      const now = this.options.env.clock.monotonic()
-      if (this.isCatchingUp(now) || !batcher.mayStartReady(now, this.batchSlots)) break
-      this.capacity.running += 1
-      this.host.counts.started += batcher.startReady(now)
-    }
-    batcher.logWaiting(this.batchSlots)
+  private takeNext(): JobActor | undefined {
+    const suspect = this.quarantine.slotsWanted > 0 ? this.quarantine.start() : null
+    if (suspect !== null) return suspect
+    if (this.slots.empty <= 0) return undefined
+    return this.limits === null ? this.prefetch.take() : this.prefetch.takeFirst(this.limits.mayStart)
   }
 
-  /** How many ready batches could start now. */
-  private get batchSlots(): number {
-    return this.admission.countStartableBatches(this.capacity.emptySlots)
+  private start(actor: JobActor, now: number): void {
+    this.slots.running += 1
+    this.host.counts.started += 1
+    for (const listener of this.listeners) listener.onStart?.(actor)
+    const room = this.roomOf(actor.job)
+    if (room !== undefined) room.start([actor], now)
+    else if (this.limits === null) actor.start(now)
+    else this.limits.begin([actor], now, (startedAt) => actor.start(startedAt))
   }
 
   /**
@@ -264,11 +226,11 @@ export class ClaimedJobs {
    */
   releaseOverdue(hasPendingClaim: boolean): void {
     // Jobs that have a slot only wait for their turn. Claiming them again would spend more rate limit tokens.
-    const slots = this.slice.isExhausted ? this.capacity.emptySlots : 0
+    const slots = this.slice.isExhausted ? this.slots.empty : 0
     const overdue = this.prefetch.takeBufferedUntil(this.options.env.clock.monotonic() - MAX_WAIT_MS, slots)
     if (overdue.length > 0) {
       const queues = new Set(overdue.map(({ job }) => job.queue))
-      const isLater = (job: ClaimedJob): boolean => queues.has(job.queue) && this.batcher?.handles(job) !== true
+      const isLater = (job: ClaimedJob): boolean => queues.has(job.queue) && this.roomOf(job) === undefined
       const later = this.prefetch.takeMatching(({ job }, _bufferedAt, position) => position >= slots && isLater(job))
       this.releaseUnstarted([...overdue, ...later])
       if (hasPendingClaim) this.pendingRecalls.push(isLater)
@@ -283,43 +245,46 @@ export class ClaimedJobs {
   }
 
   private releaseBuffered(matches: (actor: JobActor) => boolean): void {
-    this.releaseUnstarted(this.prefetch.takeMatching(matches))
-    this.releaseUnstarted(this.quarantine.takeWaiting(matches))
-    this.releaseUnstarted(this.batcher?.takeMatching(matches) ?? [])
+    for (const room of this.rooms) this.releaseUnstarted(room.takeMatching(matches))
   }
 
   /**
    * Releases jobs that never started, without using an attempt. The lease keeper drops them first, so that it cannot
    * abort them and finish them a second time.
    */
-  private releaseUnstarted(actors: readonly JobActor[]): void {
+  releaseUnstarted(actors: readonly JobActor[]): void {
     for (const actor of actors) {
       this.options.keeper.drop(actor)
-      this.admission.release(actor)
+      this.limits?.release(actor)
       this.ackQueue.add({ actor, ack: this.quarantine.release(actor), isUnstarted: true })
     }
   }
 
-  private readonly leaveSlot = (actor: JobActor): void => {
-    this.uploading.add(actor)
-    this.admission.release(actor)
-    if (this.batcher?.handles(actor.job) !== true || this.batcher.leaveRun(actor)) this.capacity.running -= 1
+  /** Releases a job that has just been claimed, with a delay. */
+  releaseWithDelay(actor: JobActor, delayMs: number): void {
+    this.limits?.release(actor)
+    this.ackQueue.add({ actor, ack: { ...ackRelease(actor.env, actor.job, null), delayMs } })
+  }
+
+  private leaveSlot(actor: JobActor): void {
+    this.withoutSlot.add(actor)
+    this.limits?.release(actor)
+    if (this.roomOf(actor.job)?.leaveRun(actor) ?? true) this.slots.running -= 1
     this.host.wake()
   }
 
   onAttemptFinished(actor: JobActor, attemptAck: Ack | null): void {
-    if (!this.uploading.has(actor)) this.capacity.running -= 1
-    this.eventSlot?.onFinished(actor)
+    if (!this.withoutSlot.has(actor)) this.slots.running -= 1
+    for (const listener of this.listeners) listener.onFinished?.(actor)
     this.prefetch.recordDuration(actor.durationMs, actor.isInThread)
     this.wasSynchronous = this.slice.isOpen
     this.queueAck(actor, attemptAck)
     this.fillSlots()
   }
 
-  onBatchesChanged(): void {
-    if (this.batcher === null) return
-    const { attempts, freedSlots } = this.batcher.takeFinished()
-    this.capacity.running -= freedSlots
+  onRoomChanged(room: HandlerRoom): void {
+    const { attempts, freedSlots } = room.takeFinished()
+    this.slots.running -= freedSlots
     for (const { actor, ack } of attempts) this.queueAck(actor, ack)
     this.fillSlots()
   }
@@ -327,16 +292,16 @@ export class ClaimedJobs {
   /** Forgets a job once the store has its ack, or its lease is lost. */
   drop(actor: JobActor): void {
     this.options.keeper.drop(actor)
-    this.eventSlot?.onDropped(actor)
+    for (const listener of this.listeners) listener.onDropped?.(actor)
   }
 
   /** Queues the ack of a finished attempt, or reports that its lease is lost. */
   private queueAck(actor: JobActor, attemptAck: Ack | null): void {
-    this.uploading.delete(actor)
+    this.withoutSlot.delete(actor)
     const ack = attemptAck ?? this.quarantine.releaseIfLeaseLost(actor)
-    const hadStoppedClaims = this.quarantine.onAttemptFinished(actor)
+    const hadStoppedClaims = actor.job.crashes > 0 && this.quarantine.onAttemptFinished(actor)
     // The last claim may have omitted the jobs that need these resources.
-    const hasFreedResources = this.admission.release(actor)
+    const hasFreedResources = this.limits?.release(actor) === true
     this.host.onAttemptEnded(actor, hadStoppedClaims || hasFreedResources || ack === null)
     if (ack === null) {
       this.drop(actor)

@@ -1,4 +1,5 @@
 /** The options, callbacks and mailbox messages of the dispatcher. */
+
 import type { PrefetchMode } from '../../backends/prefetch-rules.ts'
 import type { Ack, AckResult, Reply } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
@@ -7,12 +8,9 @@ import type { AttemptExtensions, JobActor } from '../attempt/job-actor.ts'
 import type { ResultWaits } from '../attempt/result-waits.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import type { Keeper } from '../lease/lease-keepers.ts'
-import type { TopicPartitions } from '../topics/partition-assignment.ts'
 import type { PendingAck, SentCall } from './ack-queue.ts'
-import type { CapacityLimits } from './admission/capacity.ts'
+import type { HandlerRoom } from './collaborators.ts'
 import type { WakeUps } from './notifier.ts'
-
-export type DispatcherSize = CapacityLimits
 
 export interface DispatcherOptions {
   /** Called with the store's time of a claim, as far as its lease epoch shows it. */
@@ -27,16 +25,13 @@ export interface DispatcherOptions {
   readonly queues: readonly string[]
   /** Makes every claim list all queues, however many there are. An empty reply then proves that no job is ready. */
   readonly namesAllQueues?: boolean
-  /** The partitions that the next claim can ask for. Absent or undefined if none of the queues is a topic. */
-  readonly partitions?: () => TopicPartitions | undefined
-  readonly size: DispatcherSize
+  /** The initial number of slots. */
+  readonly concurrency: number
   readonly leaseMs: number
   /** The maximum number of jobs to claim beyond the free slots. 0 disables prefetching. */
   readonly prefetch: number
   /** Selects the jobs that may be prefetched. */
   readonly prefetchMode: PrefetchMode
-  /** See `lent-slots.ts`. */
-  readonly lendsSlots?: boolean
   readonly pollMs?: number
   /** Returns true while this worker polls on behalf of its peers (see `claim-timer.ts`). */
   readonly isPoller: () => boolean
@@ -52,8 +47,9 @@ export interface DispatcherOptions {
 export type DispatcherMessage =
   | { readonly type: 'wake' }
   | { readonly type: 'prefetchOverdue' }
-  | { readonly type: 'batchesChanged' }
-  | { readonly type: 'modelsChecked' }
+  | { readonly type: 'roomChanged'; readonly room: HandlerRoom }
+  // The `expectsJobs` of a collaborator may have become false.
+  | { readonly type: 'mayBeIdle' }
   | { readonly type: 'attemptFinished'; readonly actor: JobActor; readonly ack: Ack | null }
   | { readonly type: 'replied'; readonly call: SentCall; readonly reply: Reply<'job.ackAndClaim'> }
   | { readonly type: 'failed'; readonly call: SentCall; readonly error: HoldfastError }

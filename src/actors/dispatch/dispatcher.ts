@@ -1,12 +1,14 @@
 /**
  * The dispatcher sends the ack-and-claim calls of one worker, and hands out their results. Three modules decide for it:
  *
- * - `Capacity` says what the worker can start. `ClaimedJobs` starts the jobs accordingly.
+ * - `Slots` says how many jobs the worker can start. `ClaimedJobs` starts the jobs accordingly.
  * - `scopeOfClaim` says what the next claim asks for. `ClaimRequests` turns that into a request.
  * - `ClaimTimer` says when the next claim is due.
  *
  * At most one call is in flight. Jobs that finish during it are acknowledged with the next call. If calls are costly,
  * `CallPacing` may delay a call or postpone its claim.
+ *
+ * Features attach through the interfaces in `collaborators.ts`.
  *
  * States:
  * - `active`: claims and starts jobs.
@@ -23,22 +25,25 @@ import { Actor } from '../kernel/actor.ts'
 import { Watch } from '../kernel/condition-watch.ts'
 import { Linger } from '../kernel/linger.ts'
 import { AckQueue, type PendingAck, requeuesJob, type SentCall } from './ack-queue.ts'
-import type { Capacity } from './admission/capacity.ts'
 import { CallPacing, SMALL_CLAIM_LINGER_MS } from './call-pacing.ts'
 import { ClaimHealth } from './claim-health.ts'
 import { ClaimRequests } from './claim-request.ts'
 import { ClaimTimer, type ClaimTimes } from './claim-timer.ts'
 import { ClaimedJobs } from './claimed-jobs.ts'
-import type { DispatcherMessage, DispatcherOptions, DispatcherSize } from './dispatcher-options.ts'
+import type { Collaborator, ExtraClaims } from './collaborators.ts'
+import type { DispatcherMessage, DispatcherOptions } from './dispatcher-options.ts'
 import { localDispatchers, type RecallReason } from './recall.ts'
+import type { Slots } from './slots.ts'
 
 /** How many peers each claim of a burst wakes. With fewer, the first worker would double its share faster than they join. */
 const BURST_WAKES = 3
 
 export class Dispatcher extends Actor<DispatcherMessage> {
   readonly jobs: ClaimedJobs
-  readonly capacity: Capacity
+  readonly slots: Slots
   readonly claims: ClaimRequests
+  private readonly collaborators: Collaborator[] = []
+  extraClaims: ExtraClaims | null = null
   private readonly timer: ClaimTimer
   private readonly ackQueue: AckQueue
   private inFlight: SentCall | null = null
@@ -54,7 +59,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** The total number of jobs started and of replies that did more than skip unavailable jobs. */
   readonly counts = { started: 0, answered: 0 }
 
-  constructor(private readonly options: DispatcherOptions) {
+  constructor(readonly options: DispatcherOptions) {
     super('dispatcher')
     const { timers, clock } = options.env
     const onLost = (actor: JobActor): void => {
@@ -62,13 +67,20 @@ export class Dispatcher extends Actor<DispatcherMessage> {
       options.onLost(actor)
     }
     this.ackQueue = new AckQueue(timers, () => this.state === 'active' && this.scheduleCall(), onLost)
-    this.jobs = new ClaimedJobs(options, this, this.ackQueue)
-    this.capacity = this.jobs.capacity
-    this.claims = new ClaimRequests(options, this.jobs)
+    this.jobs = new ClaimedJobs(options, this, this.ackQueue, this.collaborators)
+    this.slots = this.jobs.slots
+    this.claims = new ClaimRequests(options, this.jobs, this.collaborators)
     this.claimHealth = new ClaimHealth(() => clock.monotonic())
     this.timer = new ClaimTimer(options, this)
     this.pacing = options.backend.backend.limits.hasCostlyCalls ? new CallPacing() : null
     this.linger = new Linger(timers, () => this.scheduleCall())
+  }
+
+  /** Collaborators are called in the order in which they were attached. */
+  attach<C extends Collaborator>(collaborator: C): C {
+    this.collaborators.push(collaborator)
+    if (this.jobs.isDraining) collaborator.stop?.()
+    return collaborator
   }
 
   get namespace(): string {
@@ -81,15 +93,15 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** The number of running handlers. Handlers that were abandoned after their grace period do not count. */
   get active(): number {
-    return this.capacity.running
+    return this.slots.running
   }
 
   get concurrency(): number {
-    return this.capacity.slots
+    return this.slots.total
   }
 
-  resize(size: DispatcherSize): void {
-    this.jobs.resize(size)
+  resize(concurrency: number): void {
+    this.jobs.resize(concurrency)
     this.wake()
   }
 
@@ -111,9 +123,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   canStandIn(): boolean {
-    const { isDraining, admission } = this.jobs
-    if (isDraining || this.capacity.freeSlots <= 0 || this.areClaimsStopped) return false
-    return admission.fitsAll && !this.options.env.entities.postponements.isHandingOver
+    if (this.jobs.isDraining || this.slots.free <= 0 || this.areClaimsStopped) return false
+    return !this.collaborators.some((each) => each.skipsJobs)
   }
 
   /** Resolves as soon as `condition` is true. The condition is checked after every state change. */
@@ -123,7 +134,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   /** True if no job is running, no ack is pending, and the last claim found no job to run. */
   get isIdle(): boolean {
-    if (this.jobs.eventSlot?.postponed.isPromoting === true || this.jobs.admission.loader.isPending) return false
+    if (this.collaborators.some((each) => each.expectsJobs)) return false
     return this.isQuiet && this.wasLastClaimEmpty && this.timer.state === 'waiting'
   }
 
@@ -141,7 +152,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** Returns how long a call should wait for other running jobs, or 0. It already serves `included` of them. */
   lingerMs(included: number): number {
     if (this.pacing === null || this.jobs.isDraining || !this.claims.hasBacklog || this.jobs.prefetch.size > 0) return 0
-    return this.capacity.running > included ? this.pacing.lingerMs(this.options.keeper, included) : 0
+    return this.slots.running > included ? this.pacing.lingerMs(this.options.keeper, included) : 0
   }
 
   /** Stops claiming and releases the jobs that have not started. */
@@ -149,6 +160,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     this.timer.stop()
     this.linger.reset()
     if (this.inFlight?.claim) this.options.backend.withdraw(this.inFlight.claim)
+    for (const collaborator of this.collaborators) collaborator.stop?.()
     this.jobs.drain()
     this.scheduleCall()
   }
@@ -205,25 +217,25 @@ export class Dispatcher extends Actor<DispatcherMessage> {
         else this.scheduleCall()
         return
       case 'prefetchOverdue':
-        // The event slot claims past the other jobs on purpose.
-        this.jobs.releaseOverdue(this.pendingClaim !== null && this.pendingClaim.lifted === undefined)
+        // An extra claim passes the other jobs on purpose.
+        this.jobs.releaseOverdue(this.pendingClaim !== null && !this.extraClaims?.owns(this.pendingClaim))
         this.scheduleCall()
         return
       case 'attemptFinished':
         this.onAttemptFinished(message.actor, message.ack)
         return
-      case 'batchesChanged':
-        this.jobs.onBatchesChanged()
+      case 'roomChanged':
+        this.jobs.onRoomChanged(message.room)
         this.scheduleCall()
         break
-      case 'modelsChecked':
+      case 'mayBeIdle':
         break
       case 'replied':
         if (this.inFlight === message.call) this.inFlight = null
         if (message.call.claim !== null || message.reply.ackResults.some((result) => result !== 'unavailable'))
           this.counts.answered += 1
         this.onAckResults(message.call, message.reply)
-        this.onClaimResult(message.call, message.reply.claimResults[0])
+        this.onReply(message.call, message.reply.claimResults[0])
         break
       case 'failed':
         if (this.inFlight === message.call) this.inFlight = null
@@ -262,7 +274,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const postponesClaim = resentClaim === null && this.canPostponeClaim(pendingAcks, sentAt)
     const claim = resentClaim ?? this.jobs.quarantine.mark(this.nextClaim(pendingAcks.length > 0 && !postponesClaim))
     if (pendingAcks.length === 0 && claim === null) {
-      if (this.jobs.isDraining || this.capacity.freeSlots <= 0 || !this.mayClaim) this.timer.stopListening()
+      if (this.jobs.isDraining || this.slots.free <= 0 || !this.mayClaim) this.timer.stopListening()
       this.watch.check()
       return
     }
@@ -305,21 +317,19 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     const waitMs = this.lingerMs(0)
     if (waitMs > 0 && this.areSlotsSplit) return SMALL_CLAIM_LINGER_MS
     if (waitMs === 0 || this.ackQueue.size > 0) return waitMs
-    return this.capacity.freeSlots > 0 && this.capacity.freeSlots <= this.capacity.running / 4
-      ? SMALL_CLAIM_LINGER_MS
-      : 0
+    return this.slots.free > 0 && this.slots.free <= this.slots.running / 4 ? SMALL_CLAIM_LINGER_MS : 0
   }
 
-  /** A claim can wait only if a new job would wake this worker. The next job of a topic partition would not. */
+  /** A claim can wait only if a new job would wake this worker. */
   private canPostponeClaim(pendingAcks: readonly PendingAck[], now: number): boolean {
-    const { wakeUps, namesAllQueues, partitions } = this.options
+    const { wakeUps, namesAllQueues } = this.options
     if (this.timer.isDue || this.pacing?.canPostponeClaim(pendingAcks, now) !== true) return false
     const expectsWakeUps = this.timer.isListening && wakeUps.isReliable
-    return expectsWakeUps && namesAllQueues !== true && partitions?.() === undefined
+    return expectsWakeUps && namesAllQueues !== true && !this.collaborators.some((each) => each.needsClaimWithAcks)
   }
 
   private get mayClaim(): boolean {
-    return !this.areClaimsStopped && !this.jobs.admission.isExhausted
+    return !this.areClaimsStopped && this.jobs.limits?.isExhausted !== true
   }
 
   private get areClaimsStopped(): boolean {
@@ -328,9 +338,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
 
   private nextClaim(hasAcks: boolean): Claim | null {
     if (this.jobs.isDraining || this.ackQueue.delaysClaims || this.areClaimsStopped) return null
-    const eventClaim = this.jobs.eventSlot?.nextClaim() ?? null
-    if (eventClaim !== null) return this.claims.forEvents(eventClaim)
-    return this.timer.isDue || hasAcks ? this.claims.next() : null
+    return this.extraClaims?.nextClaim() ?? (this.timer.isDue || hasAcks ? this.claims.next() : null)
   }
 
   private onAckResults(call: SentCall, { ackResults, unreadSignals }: Reply<'job.ackAndClaim'>): void {
@@ -351,77 +359,71 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     })
   }
 
-  private onClaimResult(call: SentCall, result: ClaimResult | undefined): void {
+  private onReply(call: SentCall, result: ClaimResult | undefined): void {
     if (requeuesJob(call)) this.timer.endRest()
     if (result === undefined || call.claim === null) {
-      if (call.postponesClaim && !this.jobs.isDraining) this.timer.postpone()
-      // The last claim could not see the jobs that this call requeued or unblocked, so claim again.
-      else if (this.wasLastClaimEmpty || requeuesJob(call)) this.timer.request()
-      this.jobs.fillSlots()
-      if (this.isCallDue) this.scheduleCall()
+      this.onReplyWithoutClaim(call)
       return
     }
     this.claimHealth.recordReply(result.unavailable, this.options.queues)
     if (result.deadlined.length > 0) this.options.onDeadlined(result.deadlined)
-    this.jobs.eventSlot?.onClaimResult(result)
-    if (call.claim.lifted !== undefined) {
-      this.jobs.admit(result.jobs, call.sentAt, call.claim.lifted)
-      if (result.more && result.jobs.length === 0) this.jobs.eventSlot?.claimAgain(call.claim.queues)
-      // This claim took the place of a regular one.
-      this.wake()
-      return
-    }
+    if (this.extraClaims?.owns(call.claim)) this.extraClaims.onReply(call.claim, result, call.sentAt)
+    else this.onClaimResult(call, call.claim, result)
+  }
+
+  private onReplyWithoutClaim(call: SentCall): void {
+    if (call.postponesClaim && !this.jobs.isDraining) this.timer.postpone()
+    // The last claim could not see the jobs that this call requeued or unblocked, so claim again.
+    else if (this.wasLastClaimEmpty || requeuesJob(call)) this.timer.request()
+    this.jobs.fillSlots()
+    if (this.isCallDue) this.scheduleCall()
+  }
+
+  private onClaimResult(call: SentCall, claim: Claim, result: ClaimResult): void {
     const now = this.options.env.clock.monotonic()
-    this.claims.recordReply(call.claim, result, call.pendingAcks.length > 0, now - call.sentAt)
+    this.claims.recordReply(claim, result, call.pendingAcks.length > 0, now - call.sentAt)
     this.timer.onClaimed(result, call.pendingAcks.length > 0, this.claims.queues.nextDueAt - now)
     this.pacing?.recordReply(result, call.sentAt, now)
-    this.areSlotsSplit = this.capacity.running === 0 && this.ackQueue.size > 0
-    const { filledQueue } = this.claims
-    // A store reports a limit only if it cut the claim short. After a full claim, the batcher needs another claim to
-    // learn whether a backlog is waiting behind a rate limit.
-    const mayHideBacklog =
-      this.jobs.batcher !== null && result.limited !== undefined && result.jobs.length >= Math.max(1, call.claim.limit)
-    const wasPartial = this.jobs.admission.onClaimResult(call.claim, result)
-    const mayHaveMore =
-      result.more || mayHideBacklog || filledQueue !== null || wasPartial || result.readyQueues !== undefined
+    this.areSlotsSplit = this.slots.running === 0 && this.ackQueue.size > 0
+    let mayHaveMore = result.more || result.readyQueues !== undefined
+    for (const listener of this.collaborators) if (listener.onClaimResult?.(claim, result)) mayHaveMore = true
     this.wasLastClaimEmpty = result.jobs.length === 0 && !mayHaveMore && result.unavailable === undefined
     if (mayHaveMore) this.timer.request()
     this.jobs.admit(result.jobs, call.sentAt)
-    this.jobs.batcher?.answered(mayHideBacklog ? { ...result, more: true } : result, call.claim.queues, filledQueue)
-    this.involvePeers(result, now)
+    for (const listener of this.collaborators) listener.onJobsBuffered?.(claim, result)
+    if (result.jobs.length > 0 && this.options.wakeUps.groupSize > 1) this.involvePeers(result, now)
     this.jobs.fillSlots()
-    this.jobs.watchPrefetched()
-    this.jobs.admission.loader.review()
+    if (this.jobs.prefetch.size > 0) this.jobs.watchPrefetched()
+    for (const listener of this.collaborators) listener.afterClaim?.()
     if (this.isCallDue) this.scheduleCall()
-    else this.beginIdleWait(this.claims.timesAfter(result), this.capacity.freeSlots > 0 && this.mayClaim)
+    else this.beginIdleWait(this.claims.timesAfter(result), this.slots.free > 0 && this.mayClaim)
   }
 
   /** Called before the claimed jobs start, because a handler may block the event loop. */
-  private involvePeers({ jobs, more }: ClaimResult, now: number): void {
-    if (jobs.length === 0) return
+  private involvePeers({ more }: ClaimResult, now: number): void {
     const { wakeUps, pollMs = DEFAULTS.pollMs } = this.options
     if (this.claims.hasUnannouncedQueues) wakeUps.wakePeers(1)
     if (more && this.claims.isSharing) wakeUps.wakePeers(BURST_WAKES)
     const dueInMs = this.claims.queues.nextDueAt - now
-    if (more || dueInMs === Number.POSITIVE_INFINITY || this.jobs.batcher !== null) return
+    if (more || dueInMs === Number.POSITIVE_INFINITY || this.claims.gathersJobs) return
     // Slow jobs would otherwise gather on the worker that watches the due times.
-    const willBeBusy = this.capacity.running > 0 || (this.jobs.prefetch.averageMs ?? 0) > dueInMs
+    const willBeBusy = this.slots.running > 0 || (this.jobs.prefetch.averageMs ?? 0) > dueInMs
     if (this.timer.hasSteppedIn || (this.claims.areJobsSlow && willBeBusy && dueInMs < pollMs)) this.timer.passOn()
   }
 
   private get isCallDue(): boolean {
-    return this.ackQueue.size > 0 || (this.timer.isDue && this.capacity.freeSlots > 0) || this.isEventClaimDue
+    return this.ackQueue.size > 0 || (this.timer.isDue && this.slots.free > 0) || this.isExtraClaimDue
   }
 
-  private get isEventClaimDue(): boolean {
-    return this.jobs.eventSlot?.isClaimDue === true && !this.areClaimsStopped
+  private get isExtraClaimDue(): boolean {
+    return this.extraClaims?.isClaimDue === true && !this.areClaimsStopped
   }
 
   private onAttemptFinished(actor: JobActor, attemptAck: Ack | null): void {
     this.pacing?.recordDuration(actor.durationMs)
     this.jobs.onAttemptFinished(actor, attemptAck)
     // Each thread finishes in its own tick. A thread without a job is idle until the next reply, so call at once.
-    const isStarved = this.capacity.running < this.concurrency && this.jobs.prefetch.size === 0
+    const isStarved = this.slots.running < this.concurrency && this.jobs.prefetch.size === 0
     if (actor.isInThread && isStarved && this.maySend) this.sendCall()
     else this.scheduleCall()
     if (this.jobs.isDraining || attemptAck === null) this.watch.check()
@@ -431,7 +433,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (call.claim !== null) this.claimHealth.recordResult(error)
     this.ackQueue.onCallFailed(call, error)
     if (call.claim !== null) this.ackQueue.unansweredClaim = error.retryable ? call.claim : null
-    if (call.claim !== null && !error.retryable) this.jobs.admission.onClaimRefused()
+    if (call.claim !== null && !error.retryable) for (const listener of this.collaborators) listener.onClaimRefused?.()
     this.timer.request()
     if (error.code === 'CLOSED') return
     this.options.onError(error)

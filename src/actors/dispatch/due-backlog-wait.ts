@@ -1,5 +1,5 @@
 /**
- * Limits how long a worker waits for a due backlog. A store puts due jobs in order in batches, and returns no jobs from
+ * Limits how long a worker waits for a due backlog. A store puts due jobs in order bit by bit, and returns no jobs from
  * their queue until it has finished (see `ClaimResult.dueBacklogs`). Without a limit, jobs that become due faster than
  * the store can promote them would stop the queue.
  */

@@ -6,9 +6,11 @@
  * fast and more jobs are ready. A job that waits longer than `MAX_WAIT_MS` is released without using an
  * attempt, so that an idle worker can run it.
  */
+
 import type { PrefetchMode } from '../../backends/prefetch-rules.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
+import type { WaitingRoom } from './collaborators.ts'
 
 /** The longest time that a job may wait in the buffer. */
 export const MAX_WAIT_MS = 50
@@ -30,7 +32,7 @@ interface BufferedJob {
   readonly bufferedAt: number
 }
 
-export class Prefetch {
+export class Prefetch implements WaitingRoom {
   /** Entries before `head` were already taken. `shift` would move the whole array for each job. */
   private buffer: (BufferedJob | undefined)[] = []
   private head = 0
@@ -49,6 +51,10 @@ export class Prefetch {
 
   get size(): number {
     return this.buffer.length - this.head
+  }
+
+  get slotsWanted(): number {
+    return this.size
   }
 
   /**
@@ -88,11 +94,15 @@ export class Prefetch {
   }
 
   /** Removes and returns the oldest job that can start. */
-  take(canStart: (actor: JobActor) => boolean = () => true): JobActor | undefined {
+  takeFirst(canStart: (actor: JobActor) => boolean): JobActor | undefined {
     let index = this.head
     while (index < this.buffer.length && !canStart((this.buffer[index] as BufferedJob).actor)) index += 1
-    if (index === this.buffer.length) return undefined
-    if (index > this.head) return this.buffer.splice(index, 1)[0]?.actor
+    return index === this.head ? this.take() : this.buffer.splice(index, 1)[0]?.actor
+  }
+
+  /** Removes and returns the oldest job. */
+  take(): JobActor | undefined {
+    if (this.size === 0) return undefined
     const first = this.buffer[this.head]
     this.buffer[this.head] = undefined
     this.head += 1

@@ -9,6 +9,7 @@
  * 3. It runs next to ordinary jobs. Claims are marked, so that a crash does not count against other suspects that they
  *    return. Those are postponed, because the next claim would otherwise return them again.
  */
+
 import { isQuarantineClaim, isSuspect, markQuarantineNonce } from '../../backends/prefetch-rules.ts'
 import type { Ack, Claim } from '../../backends/protocol/index.ts'
 import { type Clock, succeedsWithin, type TimerHandle } from '../../core/clock.ts'
@@ -16,6 +17,7 @@ import type { JobId } from '../../core/job.ts'
 import { ackRelease, crashCountsOf } from '../attempt/attempt.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import type { ResultWait } from '../attempt/result-waits.ts'
+import type { WaitingRoom } from './collaborators.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
 
 /** The longest time for which a suspect stops the claims of a worker. */
@@ -47,7 +49,7 @@ export interface QuarantineHost {
   wake(): void
 }
 
-export class Quarantine {
+export class Quarantine implements WaitingRoom {
   private readonly process: ProcessQuarantine
   private waiting: Suspect | null = null
   /** The running suspect that stops this worker's claims. */
@@ -78,9 +80,9 @@ export class Quarantine {
     return this.waiting !== null || this.pausedBy !== null || this.isFlushing
   }
 
-  /** True while a suspect waits to start. The dispatcher reserves a slot for it. */
-  get hasWaiting(): boolean {
-    return this.waiting !== null
+  /** A suspect has its slot reserved while it waits to start. */
+  get slotsWanted(): number {
+    return this.waiting === null ? 0 : 1
   }
 
   /** Marks a new claim if the process has no room for a suspect. */
@@ -105,7 +107,7 @@ export class Quarantine {
   /** Returns the ack for a job that has not started. It postpones a suspect that this worker would claim again in vain. */
   release({ env, job }: JobActor): Ack {
     const ack = ackRelease(env, job, null)
-    if (this.hasWaiting || !isSuspect(crashCountsOf(env, job)) || this.hasRoomFor(job.id)) return ack
+    if (this.waiting !== null || !isSuspect(crashCountsOf(env, job)) || this.hasRoomFor(job.id)) return ack
     const backoffMs = Math.round((this.process.suspects.at(-1)?.actor.durationMs ?? 0) / 4)
     return { ...ack, delayMs: Math.min(POSTPONE_MS.max, Math.max(POSTPONE_MS.min, backoffMs)) }
   }
@@ -136,9 +138,9 @@ export class Quarantine {
     return isLost ? ackRelease(actor.env, actor.job, actor.durationMs) : null
   }
 
-  /** Called for every finished attempt. Returns true if the attempt had stopped this worker's claims. */
+  /** Called when a job that has crashed before ends. Returns true if it had stopped this worker's claims. */
   onAttemptFinished(actor: JobActor): boolean {
-    if (actor.job.crashes > 0) this.remove((each) => each === actor)
+    this.remove((each) => each === actor)
     if (actor !== this.pausedBy) return false
     this.options.env.timers.clear(this.timer)
     this.pausedBy = null
@@ -146,7 +148,7 @@ export class Quarantine {
   }
 
   /** Removes and returns the job that waits for its start, if there is one and it matches. */
-  takeWaiting(matches: (actor: JobActor) => boolean = () => true): readonly JobActor[] {
+  takeMatching(matches: (actor: JobActor) => boolean): readonly JobActor[] {
     const actor = this.waiting?.actor
     if (actor === undefined || !matches(actor)) return []
     this.waiting = null

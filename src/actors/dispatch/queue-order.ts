@@ -6,13 +6,14 @@
  * hints to a busy worker, so a busy worker scans far more often.
  *
  * Redis needs a call for each queue, so it scans during the claim, and the candidates do not wait for it. The other
- * stores check all queues of a claim in one step. There, a few queues are always listed, and the first position rotates.
+ * stores check all queues of a claim in one step. There, a worker with a few queues needs only a `QueueRotation`.
  */
 
 import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { DispatcherOptions } from './dispatcher-options.ts'
+import { IMMEDIATELY, NEVER, QueueRotation } from './queue-rotation.ts'
 
 /** Up to this many queues, checking all of them in one step costs little more than the round trip. */
 const FEW_QUEUES = 32
@@ -25,101 +26,72 @@ const PAUSE_MS_PER_FEW_QUEUES = 2.5
 const SLOW_CLAIM_ROUND_TRIPS = 20
 /** One slow reply raises the estimated round trip by at most this factor. */
 const ROUND_TRIP_GROWTH = 1.1
-const NEVER = Number.POSITIVE_INFINITY
-const IMMEDIATELY = Number.NEGATIVE_INFINITY
 
 type QueueOrderOptions = Pick<DispatcherOptions, 'queues' | 'pollMs' | 'namesAllQueues'>
 
-export class QueueOrder {
-  private allQueues: readonly string[]
-  private readonly rotates: boolean
+export function queueOrderFor(options: QueueOrderOptions, scansBesideClaims: boolean, clock: Clock): QueueRotation {
+  const { queues, namesAllQueues } = options
+  const rotates = queues.length <= (scansBesideClaims && !namesAllQueues ? 1 : FEW_QUEUES)
+  return rotates ? new QueueRotation(queues, clock) : new QueueOrder(options, scansBesideClaims, clock)
+}
+
+export class QueueOrder extends QueueRotation {
   private readonly alwaysListsAll: boolean
   private readonly scanIntervalMs: number
   /** In the order to serve them. */
   private candidates = new Set<string>()
   /** This is separate from `candidates`, so that the reply to an earlier claim cannot erase a newer hint. */
   private readonly hinted = new Set<string>()
-  /** The time at which each rate-limited queue becomes a candidate again. */
-  private readonly rejoinAt = new Map<string, number>()
   /** The queues known to have limits. `skippedQueues` lists the ones that the claim in flight omitted. */
   private readonly limitedQueues = new Set<string>()
   private skippedQueues: readonly string[] = []
-  /** The time from which the next claim scans. */
-  private scanAt = IMMEDIATELY
-  /** When the next delayed job is due. Replies do not name its queue, so that claim scans. */
-  private dueAt = NEVER
   private hasScanned = true
   private roundTripMs = 1
   private lastReplyAt = 0
-  lastScanAt = 0
 
   constructor(
     { queues, pollMs = DEFAULTS.pollMs, namesAllQueues = false }: QueueOrderOptions,
     private readonly scansBesideClaims: boolean,
-    private readonly clock: Clock,
+    clock: Clock,
   ) {
+    super(queues, clock)
     const { length } = queues
-    this.allQueues = queues
-    this.rotates = length <= (scansBesideClaims && !namesAllQueues ? 1 : FEW_QUEUES)
     this.alwaysListsAll = namesAllQueues
     const pauseMs = Math.max(PAUSE_MIN_MS, length * PAUSE_MS_PER_QUEUE)
     this.scanIntervalMs = Math.min(pollMs, pauseMs, (length - 1) * PAUSE_MS_PER_FEW_QUEUES)
   }
 
-  get length(): number {
-    return this.allQueues.length
-  }
-
-  /** Records that `queue` may have work. Null means that any queue may have work. */
-  hint(queue: string | null): void {
-    if (queue === null) this.scanAt = IMMEDIATELY
-    else if (!this.rotates) this.hinted.add(queue)
+  override hint(queue: string | null): void {
+    super.hint(queue)
+    if (queue !== null) this.hinted.add(queue)
   }
 
   /** True if a queue with limits is among the candidates. */
-  get hasLimitedCandidate(): boolean {
+  override get hasLimitedCandidate(): boolean {
     if (this.limitedQueues.size === 0) return false
     return this.alwaysListsAll || [...this.candidates].some((queue) => this.limitedQueues.has(queue))
   }
 
-  /** When the omitted queues need a claim. Infinity if hints and polls are enough. */
-  get nextScanAt(): number {
-    return this.scanAt
-  }
-
-  /** When a delayed job or a rate limit token is due, according to all replies since the last scan. */
-  get nextDueAt(): number {
-    let nextAt = this.dueAt
-    for (const at of this.rejoinAt.values()) nextAt = Math.min(nextAt, at)
-    return nextAt
-  }
-
-  /** True if `nextDueAt` is the time of a rate limit token. */
-  get waitsForToken(): boolean {
-    return this.nextDueAt < this.dueAt
-  }
-
-  /**
-   * Returns the queues for the next claim. A claim that prefetches skips queues with limits, and they come first in the
-   * following claim. With topics, all queues are listed: a store may serve topics out of order, so its reply does not
-   * show which queues were empty.
-   */
-  next(isPrefetching: boolean, hasTopics: boolean): Pick<Claim, 'queues' | 'scan'> {
+  /** A claim that prefetches skips queues with limits, and they come first in the following claim. */
+  override next(isPrefetching: boolean, listsAll: boolean): Pick<Claim, 'queues' | 'scan'> {
+    if (listsAll) {
+      if (this.candidates.size > 0) this.candidates.clear()
+      return super.next(isPrefetching, listsAll)
+    }
     const now = this.clock.monotonic()
-    if (this.rotates || hasTopics) return { queues: this.rotate(now) }
     const { candidates, allQueues, limitedQueues } = this
     for (const [queue, at] of this.rejoinAt) if (at <= now) this.hinted.add(queue)
     for (const queue of this.hinted) candidates.add(queue)
     this.hinted.clear()
-    const isScanDue = this.alwaysListsAll || candidates.size === 0 || now >= Math.min(this.scanAt, this.dueAt)
+    const isScanDue = this.alwaysListsAll || candidates.size === 0 || now >= Math.min(this.nextScanAt, this.dueAt)
     const others = isScanDue ? allQueues.filter((queue) => !candidates.has(queue)) : []
     const canScanBeside = this.scansBesideClaims && !this.alwaysListsAll && candidates.size > 0
     const scansFirst =
       canScanBeside && others.length > 0 && now - this.lastReplyAt > SLOW_CLAIM_ROUND_TRIPS * this.roundTripMs
     if (scansFirst) this.candidates = new Set([...others, ...candidates])
     else if (!canScanBeside) for (const queue of others) candidates.add(queue)
-    this.hasScanned = false
-    if (isScanDue || candidates.size === allQueues.length) this.recordScan(now)
+    this.hasScanned = isScanDue || candidates.size === allQueues.length
+    if (this.hasScanned) this.recordScan(now)
     const listed = [...this.candidates]
     if (this.rejoinAt.size > 0) for (const queue of listed) this.rejoinAt.delete(queue)
     this.skippedQueues = isPrefetching ? listed.filter((queue) => limitedQueues.has(queue)) : []
@@ -129,30 +101,12 @@ export class QueueOrder {
     return { queues, scan: others.filter((queue) => (this.rejoinAt.get(queue) ?? NEVER) > now + PAUSE_MIN_MS) }
   }
 
-  private rotate(now: number): readonly string[] {
-    const { allQueues } = this
-    const [first = '', ...others] = allQueues
-    this.allQueues = [...others, first]
-    if (this.candidates.size > 0) this.candidates.clear()
-    if (this.rejoinAt.size > 0) this.rejoinAt.clear()
-    this.recordScan(now)
-    return allQueues
-  }
-
-  private recordScan(now: number): void {
-    this.hasScanned = true
-    this.lastScanAt = now
-    this.scanAt = NEVER
-    this.dueAt = NEVER
-  }
-
-  /** Must be called before the next claim is built. `hadAcks` is true if the call also acknowledged jobs. */
-  recordReply(claim: Claim, result: ClaimResult, hadAcks: boolean, roundTripMs: number): void {
-    const { jobs, more, dueInMs, throttled = [], limited = [], readyQueues = [] } = result
-    const now = this.clock.monotonic()
-    if (dueInMs !== null) this.dueAt = Math.min(this.dueAt, now + dueInMs)
-    for (const { queue, inMs } of throttled) if (inMs !== null) this.rejoinAt.set(queue, now + inMs)
+  /** `hadAcks` is true if the call also acknowledged jobs. */
+  override recordReply(claim: Claim, result: ClaimResult, hadAcks: boolean, roundTripMs: number): void {
+    super.recordReply(claim, result, hadAcks, roundTripMs)
     if (this.candidates.size === 0) return
+    const { jobs, more, limited = [], readyQueues = [] } = result
+    const now = this.clock.monotonic()
     this.roundTripMs = Math.min(roundTripMs, ROUND_TRIP_GROWTH * Math.max(1, this.roundTripMs))
     this.lastReplyAt = now
     // A queue may have jobs for the handlers that the claim omitted.
@@ -166,10 +120,10 @@ export class QueueOrder {
     // Redis keeps a hint until a worker listens, so only a worker that may not get to listen has to scan.
     const isBusy = more || (hadAcks && jobs.length > 0)
     if (this.scansBesideClaims ? isBusy : !this.hasScanned)
-      this.scanAt = Math.min(this.scanAt, now - roundTripMs + this.scanIntervalMs)
+      this.nextScanAt = Math.min(this.nextScanAt, now - roundTripMs + this.scanIntervalMs)
     // The worker that took the hinted job may have been woken for another queue, and have no slot left for that one.
     const wasInVain = this.scansBesideClaims && !this.hasScanned && !hadAcks && jobs.length === 0
-    if (wasInVain || (this.skippedQueues.length > 0 && !more)) this.scanAt = IMMEDIATELY
+    if (wasInVain || (this.skippedQueues.length > 0 && !more)) this.nextScanAt = IMMEDIATELY
   }
 
   /** Stores visit queues in order, so a full claim does not cover the queues after the last one that had jobs. */

@@ -78,7 +78,7 @@ export class Shutdown {
       // @guard shutdown-aborts-running-jobs
       actor.abort(abortReason('SHUTTING_DOWN', 'the worker is stopping', actor.job.id))
     }
-    const handlersFinished = dispatcher.until(({ active, jobs }) => active + jobs.uploading.size === 0)
+    const handlersFinished = dispatcher.until(({ active, jobs }) => active + jobs.withoutSlot.size === 0)
     // A handler that ignores the abort is terminated after `killGraceMs`, and its thread or process has `lostAfterMs`
     // to exit. `stopSilenceMs` leaves time for one more reply from the store.
     await succeedsWithin(handlersFinished, killGraceMs + DEFAULTS.lostAfterMs + DEFAULTS.stopSilenceMs, timers)

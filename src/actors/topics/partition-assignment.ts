@@ -24,6 +24,8 @@ export interface PartitionAssignmentOptions extends ActorServices {
   readonly status: () => Member
   /** Called when new jobs may be claimable. */
   readonly onChange: (queue?: string | null) => void
+  /** Called before `onChange` with the partitions that claims can ask for. */
+  readonly onPartitions: (partitions: TopicPartitions) => void
   /** Called with the owners of a topic whenever they have been computed. */
   readonly onAssigned: (ownership: TopicOwnership) => void
 }
@@ -176,6 +178,7 @@ export class PartitionAssignment {
     const partitions = { all, own, shared, uniform }
     const isSame = JSON.stringify(partitions) === JSON.stringify(this.partitions)
     this.partitions = partitions
+    this.options.onPartitions(partitions)
     if (!isSame) onChange()
   }
 

@@ -2,9 +2,11 @@
  * The tasks that one worker has postponed to reach the events behind them. The worker makes them ready again, oldest
  * first, when there is room. Their delay matters only if this worker stops, or if another worker has room first.
  */
+
 import type { ClaimedJob } from '../../../backends/protocol/index.ts'
 import type { JobId } from '../../../core/job.ts'
 import type { AttemptEnvironment } from '../../attempt/attempt.ts'
+import type { Postponements } from '../postponements.ts'
 
 /** Each claim uses a rate limit token, so the delay grows with the time that a task has waited. */
 const BACKOFF_MAX_MS = 30_000
@@ -27,6 +29,7 @@ export class PostponedTasks {
 
   constructor(
     private readonly env: AttemptEnvironment,
+    private readonly postponements: Postponements,
     private readonly wake: (queue: string) => void,
   ) {}
 
@@ -42,10 +45,7 @@ export class PostponedTasks {
   add({ id, queue, type, concurrencyKey }: ClaimedJob): number {
     const now = this.env.clock.monotonic()
     const since = this.#tasks.get(id)?.since ?? now
-    const delayMs = Math.max(
-      this.env.entities.postponements.nextDelay(),
-      Math.min(BACKOFF_MAX_MS, Math.round(now - since)),
-    )
+    const delayMs = Math.max(this.postponements.nextDelay(), Math.min(BACKOFF_MAX_MS, Math.round(now - since)))
     this.#tasks.set(id, { id, queue, type, concurrencyKey, since, dueAt: now + delayMs, isStored: false })
     return delayMs
   }

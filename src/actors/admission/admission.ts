@@ -1,28 +1,41 @@
 /**
  * The dispatcher's interface to resources and to the `concurrency` of handlers. It plans claims, and tracks what each
- * attempt holds.
+ * attempt holds. A worker whose jobs need only a slot has no admission.
  *
  * A single job takes its resources when it is claimed, a prefetched job when they become free, and a batch when it
  * starts. They are released when the attempt ends. A handler that could not be stopped keeps them until it finishes,
  * because it still uses them.
  */
-import { prefetchModeOf } from '../../../backends/prefetch-rules.ts'
-import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
-import { queueMicrotask } from '../../../core/clock.ts'
-import { fromUnits } from '../../../definitions/resources.ts'
-import type { AttemptEnvironment } from '../../attempt/attempt.ts'
-import type { JobActor } from '../../attempt/job-actor.ts'
-import type { DeviceLease } from '../../pool/device-pool.ts'
-import type { LostSlot } from '../../pool/lost-slots.ts'
-import type { Model } from '../../pool/model.ts'
-import { type Amounts, type AnyHandler, add, amountOf, type Capacity, type Hold, type ResourceKey } from './capacity.ts'
-import { type ClaimPlan, ClaimPlanner, type PrefetchTarget } from './claim-plan.ts'
+
+import { type PrefetchMode, prefetchModeOf } from '../../backends/prefetch-rules.ts'
+import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
+import { queueMicrotask } from '../../core/clock.ts'
+import { fromUnits } from '../../definitions/resources.ts'
+import type { AttemptEnvironment } from '../attempt/attempt.ts'
+import type { JobActor } from '../attempt/job-actor.ts'
+import type { ClaimPlan, Collaborator, PrefetchSize, StartLimits } from '../dispatch/collaborators.ts'
+import type { Dispatcher } from '../dispatch/dispatcher.ts'
+import type { DeviceLease } from '../pool/device-pool.ts'
+import type { LostSlot } from '../pool/lost-slots.ts'
+import type { Model } from '../pool/model.ts'
+import {
+  type Amounts,
+  type AnyHandler,
+  add,
+  amountOf,
+  Capacity,
+  type CapacityLimits,
+  type Hold,
+  type ResourceKey,
+} from './capacity.ts'
+import { ClaimPlanner, type PrefetchTarget } from './claim-plan.ts'
 import { Lookahead } from './lookahead.ts'
 import { ModelLoader, type ModelLoaderOptions } from './model-loader.ts'
 import { Reservation } from './reservation.ts'
 
-export interface AdmissionOptions extends ModelLoaderOptions {
+interface AdmissionOptions extends ModelLoaderOptions {
   readonly env: AttemptEnvironment
+  readonly prefetchMode: PrefetchMode
   /** Returns one job of each batch that waits to start, in order. */
   readonly readyBatches: () => readonly JobActor[]
 }
@@ -52,10 +65,10 @@ interface AttemptHold extends Hold {
   devices: DeviceLease | null
 }
 
-export class Admission {
-  readonly loader: ModelLoader
+export class Admission implements Collaborator, StartLimits {
+  readonly #loader: ModelLoader
   readonly #options: AdmissionOptions
-  readonly #capacity: Capacity
+  readonly capacity: Capacity
   readonly #reservation: Reservation
   readonly #lookahead: Lookahead
   readonly #planner: ClaimPlanner
@@ -64,55 +77,82 @@ export class Admission {
   readonly #waiting = new Map<JobActor, Amounts>()
   readonly #awaited = new Map<ResourceKey, number>()
 
-  constructor(options: AdmissionOptions) {
-    const { handlers } = options.env
+  constructor(dispatcher: Dispatcher, size: CapacityLimits, readyBatches: AdmissionOptions['readyBatches']) {
+    const { env, queues, prefetchMode, namesAllQueues, wakeUps } = dispatcher.options
+    const options: AdmissionOptions = {
+      ...{ env, queues, prefetchMode, readyBatches },
+      capacity: new Capacity(env.handlers.values(), size, dispatcher.slots),
+      wake: () => dispatcher.wake(),
+      leased: () => dispatcher.leased,
+      groupSize: () => (namesAllQueues === true ? 1 : wakeUps.groupSize),
+      onChecked: () => dispatcher.tell({ type: 'mayBeIdle' }),
+    }
     this.#options = options
-    this.#capacity = options.capacity
+    this.capacity = options.capacity
     this.#reservation = new Reservation(options)
     this.#lookahead = new Lookahead(options, this.#reservation)
-    this.loader = new ModelLoader(options, {
+    this.#loader = new ModelLoader(options, {
       isInFlight: () => this.#planner.isClaimInFlight,
       reserver: () => this.#reservation.current?.handler,
     })
-    this.#planner = new ClaimPlanner(handlers, this.#capacity, this.#reservation, this.loader, this.#lookahead)
+    this.#planner = new ClaimPlanner(env, this.capacity, this.#reservation, this.#loader, this.#lookahead)
   }
 
   /** Only an import shows which modules are models. Must be called before the first claim. */
   setModels(models: ReadonlyMap<AnyHandler, Model>): void {
-    this.#capacity.setModels(models)
-    this.loader.start(models)
+    this.capacity.setModels(models)
+    this.#loader.start(models)
+  }
+
+  /** Also counts the running jobs of handlers that had no limit until now. */
+  resize(size: CapacityLimits, runningBatches: readonly (readonly JobActor[])[]): void {
+    this.capacity.resize(size)
+    for (const actors of runningBatches) this.hold(actors)
+    for (const actor of this.#options.leased()) if (actor.isActive) this.hold([actor])
   }
 
   /** True if no handler has the resources for another job, and no new job would make the worker load a model. */
   get isExhausted(): boolean {
     const [candidates, free] = [this.#candidates(), this.#freeForClaims()]
-    if (candidates.length === 0 || this.loader.needsClaim) return false
+    if (candidates.length === 0 || this.#loader.needsClaim) return false
     return candidates.every((handler) => this.#planner.shortageOf(handler, free) !== null)
   }
 
-  /** True if every handler could start another job, given a slot. */
-  get fitsAll(): boolean {
-    const candidates = this.#candidates()
-    if (candidates.length < this.#options.env.handlers.values().length) return false
+  /** True if a handler could not start another job, even with a slot. */
+  get skipsJobs(): boolean {
     const free = this.#freeForClaims()
-    return candidates.every((handler) => this.#planner.shortageOf(handler, free) === null)
+    return this.#candidates().some((handler) => this.#planner.shortageOf(handler, free) !== null)
+  }
+
+  get expectsJobs(): boolean {
+    return this.#loader.isPending
+  }
+
+  get stopsPrefetch(): boolean {
+    return !this.#options.env.handlers.values().some((handler) => this.#prefetchesFor(handler))
   }
 
   stop(): void {
     this.#reservation.stop()
     this.#lookahead.stop()
-    this.loader.stop()
+    this.#loader.stop()
   }
 
   /** Returns null if no handler can start another job. */
-  planClaim(freeSlots: number, prefetch: PrefetchTarget | null): ClaimPlan | null {
-    this.loader.review()
-    return this.#planner.next(this.#candidates(), this.#freeForClaims(), freeSlots, prefetch)
+  planClaim(freeSlots: number, prefetch: PrefetchSize | null): ClaimPlan | null {
+    this.#loader.review()
+    const target: PrefetchTarget | null =
+      prefetch && ((handler, ...load) => (this.#prefetchesFor(handler) ? prefetch(...load) : 0))
+    return this.#planner.next(this.#candidates(), this.#freeForClaims(), freeSlots, target)
   }
 
   /** Returns true if another claim is due, whatever the reply says. */
   onClaimResult(claim: Claim, result: ClaimResult): boolean {
     return this.#planner.onReply(claim, result)
+  }
+
+  afterClaim(): void {
+    this.#loader.review()
   }
 
   onClaimRefused(): void {
@@ -124,7 +164,7 @@ export class Admission {
    * because of a `resize` during the claim.
    */
   tryAdmit(actor: JobActor): boolean {
-    const capacity = this.#capacity
+    const capacity = this.capacity
     const handler = this.#handlerOf(actor)
     if (handler === undefined || capacity.demandOf(handler).size === 0) return true
     const mayWait = prefetchModeOf(actor.job.token) !== null
@@ -134,21 +174,21 @@ export class Admission {
     else {
       this.#waiting.set(actor, capacity.demandOf(handler))
       add(this.#awaited, capacity.demandOf(handler), 1)
-      this.loader.onPrefetched(handler)
+      this.#loader.onPrefetched(handler)
     }
     return true
   }
 
-  readonly hasResources = (actor: JobActor): boolean => this.#waiting.size === 0 || !this.#waiting.has(actor)
+  readonly mayStart = (actor: JobActor): boolean => this.#waiting.size === 0 || !this.#waiting.has(actor)
 
   /** Gives free resources to the prefetched jobs. A job can pass an earlier one only if it needs other resources. */
-  serveWaiting(): void {
+  beforeStarts(): void {
     if (this.#waiting.size === 0) return
-    const free = this.#capacity.freeAndLoaded()
+    const free = this.capacity.freeAndLoaded()
     const unmet = new Set<Amounts>()
     for (const [actor, demand] of this.#waiting) {
       if (unmet.has(demand)) continue
-      if (this.#capacity.shortageOf(this.#handlerOf(actor) as AnyHandler, free) === null) {
+      if (this.capacity.shortageOf(this.#handlerOf(actor) as AnyHandler, free) === null) {
         this.#endWait(actor)
         this.hold([actor])
       } else unmet.add(demand)
@@ -160,23 +200,23 @@ export class Admission {
   hold(actors: readonly JobActor[]): void {
     const [first] = actors
     const handler = first && !this.#holds.has(first) ? this.#handlerOf(first) : undefined
-    if (handler === undefined || this.#capacity.demandOf(handler).size === 0) return
+    if (handler === undefined || this.capacity.demandOf(handler).size === 0) return
     const since = this.#options.env.clock.monotonic()
-    const [jobIds, model] = [actors.map(({ job }) => job.id), this.#capacity.models.get(handler)]
+    const [jobIds, model] = [actors.map(({ job }) => job.id), this.capacity.models.get(handler)]
     const hold = { handler, since, jobIds, model, userCount: actors.length, hasBegun: false, devices: null }
     model?.pin(1)
-    this.#capacity.take(hold)
+    this.capacity.take(hold)
     for (const actor of actors) this.#holds.set(actor, hold)
   }
 
   /** Returns how many of the ready batches can start now, or `freeSlots` if all of them can. */
   countStartableBatches(freeSlots: number): number {
-    const free = this.#capacity.free(this.#planner.promised)
+    const free = this.capacity.free(this.#planner.promised)
     let count = 0
     for (const actor of this.#options.readyBatches()) {
       const handler = this.#handlerOf(actor) as AnyHandler
-      if (count >= freeSlots || this.#capacity.shortageOf(handler, free) !== null) return count
-      add(free, this.#capacity.demandOf(handler), -1)
+      if (count >= freeSlots || this.capacity.shortageOf(handler, free) !== null) return count
+      add(free, this.capacity.demandOf(handler), -1)
       count += 1
     }
     return freeSlots
@@ -209,11 +249,11 @@ export class Admission {
     this.#holds.delete(user)
     hold.userCount -= 1
     if (hold.userCount > 0) return false
-    this.#capacity.release(hold)
+    this.capacity.release(hold)
     if (hold.hasBegun) this.#reservation.onReleased(hold)
     this.#lookahead.onJobsChanged([hold.handler])
     this.#planner.onReleased(hold.handler)
-    this.loader.onReleased(hold.handler)
+    this.#loader.onReleased(hold.handler)
     if (hold.devices !== null) this.#options.env.devices.release(hold.devices)
     hold.model?.pin(-1)
     return true
@@ -234,9 +274,9 @@ export class Admission {
   get problems(): readonly string[] {
     const lost = [...this.#holds].flatMap(([user, { handler }]) => ('where' in user ? handler : []))
     if (lost.length === 0) return []
-    const remaining = add(new Map(this.#capacity.total), this.#capacity.sum(lost), -1)
+    const remaining = add(new Map(this.capacity.total), this.capacity.sum(lost), -1)
     return this.#options.env.handlers.values().flatMap((handler) => {
-      const shortage = this.#capacity.shortageOf(handler, remaining)
+      const shortage = this.capacity.shortageOf(handler, remaining)
       if (shortage === null) return []
       const resource = typeof shortage === 'string' ? `the resource '${shortage}'` : 'their concurrency'
       return `jobs of type '${handler.contract.type}' are blocked: a handler that could not be stopped still holds ${resource}`
@@ -245,25 +285,25 @@ export class Admission {
 
   /** Returns the handlers that could not start a job even if only `actors` were running. */
   blockedBy(actors: readonly JobActor[], handlers: readonly AnyHandler[]): readonly AnyHandler[] {
-    const held = this.#capacity.sum(actors.flatMap((actor) => this.#handlerOf(actor) ?? []))
-    const remaining = add(new Map(this.#capacity.total), held, -1)
+    const held = this.capacity.sum(actors.flatMap((actor) => this.#handlerOf(actor) ?? []))
+    const remaining = add(new Map(this.capacity.total), held, -1)
     return handlers.filter((handler) => held.size > 0 && this.#planner.shortageOf(handler, remaining) !== null)
   }
 
   usedOf(resource: string): number {
-    return this.#options.env.devices.leasedOf(resource) ?? fromUnits(amountOf(this.#capacity.used, resource))
+    return this.#options.env.devices.leasedOf(resource) ?? fromUnits(amountOf(this.capacity.used, resource))
   }
 
   handlerStatus(): readonly HandlerStatus[] {
-    const capacity = this.#capacity
+    const capacity = this.capacity
     const { handlers, devices } = this.#options.env
     const free = capacity.free(this.#unstartedDemand())
     const holds = [...new Set(this.#holds.values())]
     return handlers.values().flatMap((handler) => {
       const model = capacity.models.get(handler)
-      const isLoading = this.loader.isLoading(handler)
+      const isLoading = this.#loader.isLoading(handler)
       if (!isLoading && [...capacity.demandOf(handler).keys()].every((key) => key === model)) return []
-      const shortage = isLoading ? null : (this.#planner.shortageOf(handler, free) ?? this.loader.shortageOf(handler))
+      const shortage = isLoading ? null : (this.#planner.shortageOf(handler, free) ?? this.#loader.shortageOf(handler))
       const reserver = this.#reservation.current?.handler ?? null
       const isReserved = shortage !== null && reserver !== handler && capacity.shortageOf(handler, free) === null
       const isDevice = typeof shortage === 'string' && devices.isDevice(shortage)
@@ -274,6 +314,11 @@ export class Admission {
     })
   }
 
+  /** Jobs beyond a handler's own `concurrency` stay in the store, unless the application has set `prefetch`. */
+  #prefetchesFor(handler: AnyHandler): boolean {
+    return this.#options.prefetchMode === 'lastAttempts' || !this.capacity.demandOf(handler).has(handler)
+  }
+
   #endWait(actor: JobActor): void {
     const demand = this.#waiting.get(actor)
     if (demand !== undefined) add(this.#awaited, demand, -1)
@@ -282,12 +327,12 @@ export class Admission {
 
   /** Prefetched jobs and ready batches come before new jobs. */
   #freeForClaims(): Amounts {
-    return this.#capacity.freeAndLoaded(this.#unstartedDemand())
+    return this.capacity.freeAndLoaded(this.#unstartedDemand())
   }
 
   #unstartedDemand(): Amounts {
     const batches = this.#options.readyBatches().flatMap((actor) => this.#handlerOf(actor) ?? [])
-    return add(this.#capacity.sum(batches), this.#awaited, 1)
+    return add(this.capacity.sum(batches), this.#awaited, 1)
   }
 
   #candidates(): readonly AnyHandler[] {

@@ -7,12 +7,12 @@
  * 3. When `model-turns.ts` allows it, the model *books* the resources of one copy, which new attempts then cannot use.
  * 4. Once the running attempts leave room for it, the copy loads, and the next claim names the model.
  */
-import { type Claim, type ClaimResult, DEFERRED_TYPES_MAX } from '../../../backends/protocol/index.ts'
-import type { TimerHandle } from '../../../core/clock.ts'
-import type { Failure } from '../../../core/job.ts'
-import { groupBy } from '../../../core/values/chunks.ts'
-import type { JobActor } from '../../attempt/job-actor.ts'
-import type { Model } from '../../pool/model.ts'
+import { type Claim, type ClaimResult, DEFERRED_TYPES_MAX } from '../../backends/protocol/index.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { Failure } from '../../core/job.ts'
+import { groupBy } from '../../core/values/chunks.ts'
+import type { JobActor } from '../attempt/job-actor.ts'
+import type { Model } from '../pool/model.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type ResourceKey } from './capacity.ts'
 import { backoffMs, ModelState } from './model-turns.ts'
 import { type Front, outranks, queuesWithJobsOf, readFronts } from './priorities.ts'
@@ -139,7 +139,7 @@ export class ModelLoader {
       } else if (!isNamed && state.needsCopy && !this.#waiting.has(state)) this.#omitted.add(state)
     }
     // An idle worker claims rarely, so it can afford a check after each claim.
-    this.#isCheckUrgent ||= jobs.length === 0 && !more && this.#options.capacity.running === 0
+    this.#isCheckUrgent ||= jobs.length === 0 && !more && this.#options.capacity.slots.running === 0
     if (this.#omitted.size > 0 || (this.#timer === null && this.#isContested)) void this.#check()
     return hasFreed
   }
@@ -189,7 +189,7 @@ export class ModelLoader {
     const { capacity } = this.#options
     const { pendingCount } = state.model
     const isFirst = state.isCold && pendingCount === 0
-    const isUseful = isFirst || (capacity.emptySlots > pendingCount && this.#fitsAttempt(state))
+    const isUseful = isFirst || (capacity.slots.empty > pendingCount && this.#fitsAttempt(state))
     // Two bookings of the same device would wait for each other.
     const isTaken = state.rivals.some((rival) => this.#booked.has(rival) || this.#loading.includes(rival))
     const isDue = !isTaken && state.isDue(this.#now)

@@ -5,7 +5,7 @@
  * its rate limit token. So the worker reads the front of the queue before a claim in which a slow job could take what
  * an omitted handler needs. A claim that names both handlers needs no read, because the order of the queue decides.
  */
-import type { TimerHandle } from '../../../core/clock.ts'
+import type { TimerHandle } from '../../core/clock.ts'
 import { type Amounts, type AnyHandler, amountOf } from './capacity.ts'
 import { type Front, prioritiesOf, readFronts } from './priorities.ts'
 import { checkIntervalMs, type Reservation, type ReservationOptions } from './reservation.ts'

@@ -1,16 +1,15 @@
 /**
- * Answers what a worker can start. It counts the worker's resources: how much it has, how much each handler needs, and
+ * Counts the worker's resources: how much it has, how much each handler needs, and
  * how much the running attempts hold. The `concurrency` of a handler is a resource that only that handler needs.
  * So are the loaded copies of a model, but they restrict only claims: a job whose copy has exited can load another.
- *
- * Slots are the resource that every attempt or batch needs. Two allowances go beyond them: prefetched jobs may wait for
- * a slot or another resource, and one event of a machine may run without a slot.
  */
-import type { Handler } from '../../../definitions/handler.ts'
-import { type Resources, sizeOf, totalNeedsOf, toUnits } from '../../../definitions/resources.ts'
-import type { Model } from '../../pool/model.ts'
 
-export type AnyHandler = Handler<unknown>
+import { type Resources, sizeOf, totalNeedsOf, toUnits } from '../../definitions/resources.ts'
+import type { AnyHandler } from '../dispatch/collaborators.ts'
+import type { Slots } from '../dispatch/slots.ts'
+import type { Model } from '../pool/model.ts'
+
+export type { AnyHandler }
 
 /** The name of a resource, a handler for its own `concurrency`, or a model for its copies. */
 export type ResourceKey = string | AnyHandler | Model
@@ -23,14 +22,6 @@ export interface Hold {
   readonly handler: AnyHandler
   /** The monotonic time at which the resources were taken. */
   readonly since: number
-}
-
-/** The claimed jobs that will each need a slot. */
-export interface SlotWaiters {
-  /** A suspected poison job has its slot reserved while it waits. */
-  suspects(): number
-  singleJobs(): number
-  readyBatches(): number
 }
 
 export interface CapacityLimits {
@@ -47,9 +38,6 @@ const NOTHING: Amounts = new Map()
 export const amountOf = (amounts: Amounts, key: ResourceKey): number => amounts.get(key) ?? 0
 
 export class Capacity {
-  slots = 0
-  /** The running attempts and batches. Handlers that were abandoned after their grace period do not count. */
-  running = 0
   /** True if a handler needs more than a slot. */
   hasDemands = false
   total: Amounts = NOTHING
@@ -59,12 +47,14 @@ export class Capacity {
   readonly booked = new Map<ResourceKey, number>()
   #limits: CapacityLimits
   readonly #handlers: readonly AnyHandler[]
-  readonly #waiters: SlotWaiters
   #demands = new Map<AnyHandler, Amounts>()
   #used = new Map<ResourceKey, number>()
 
-  constructor(handlers: readonly AnyHandler[], limits: CapacityLimits, waiters: SlotWaiters) {
-    this.#waiters = waiters
+  constructor(
+    handlers: readonly AnyHandler[],
+    limits: CapacityLimits,
+    readonly slots: Slots,
+  ) {
     this.#handlers = handlers
     this.#limits = limits
     this.resize(limits)
@@ -76,9 +66,8 @@ export class Capacity {
   }
 
   resize(limits: CapacityLimits): void {
-    const { concurrency, resources, handlerLimits } = limits
+    const { resources, handlerLimits } = limits
     this.#limits = limits
-    this.slots = concurrency
     const sizes = Object.entries(resources).map(([name, resource]) => [name, sizeOf(resource)] as const)
     const copies = [...this.models.values()].map((model) => [model, Number.POSITIVE_INFINITY] as const)
     this.total = new Map([...sizes, ...handlerLimits, ...copies].map(([key, size]) => [key, toUnits(size)]))
@@ -94,37 +83,12 @@ export class Capacity {
     this.#used = this.sum([...this.holds].map(({ handler }) => handler))
   }
 
-  /** The slots in which a claimed job can start now. */
-  get emptySlots(): number {
-    return this.slots - this.running - this.#waiters.suspects()
-  }
-
-  /** The empty slots that no claimed job waits for. Negative while jobs are prefetched. */
-  get freeSlots(): number {
-    return this.emptySlots - this.#waiters.singleJobs() - this.#waiters.readyBatches()
-  }
-
-  /**
-   * Returns how many starts a claim may provide for, if it would like to prefetch `prefetch` jobs. `isSerial` means that
-   * the handlers are synchronous: an idle worker then runs one job at a time, however many slots it has.
-   */
-  claimable(prefetch: number, isSerial: boolean): number {
-    const { freeSlots } = this
-    const usable = isSerial && this.running === 0 ? Math.min(freeSlots, 1 - this.#waiters.singleJobs()) : freeSlots
-    return usable + prefetch
-  }
-
   /** How many attempts of the handler could run at once on an otherwise idle worker, without loading a model. */
   parallelismOf(handler: AnyHandler): number {
-    let count = Math.min(this.slots, this.models.get(handler)?.loadedCount ?? this.slots)
+    let count = Math.min(this.slots.total, this.models.get(handler)?.loadedCount ?? this.slots.total)
     for (const [key, units] of this.demandOf(handler))
       count = Math.min(count, Math.floor((amountOf(this.total, key) - amountOf(this.booked, key)) / units))
     return Math.max(0, count)
-  }
-
-  /** An event may run beyond the slots only if `tasks` alone fill them. Other jobs free their slots without an event. */
-  allowsEvent(tasks: number): boolean {
-    return this.running < this.slots || this.running <= tasks
   }
 
   get used(): Amounts {

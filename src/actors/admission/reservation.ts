@@ -9,9 +9,9 @@
  *
  * A worker has one reservation at a time, for the handler that has been overtaken for longest.
  */
-import type { ClaimResult } from '../../../backends/protocol/index.ts'
-import type { TimerHandle } from '../../../core/clock.ts'
-import type { AttemptEnvironment } from '../../attempt/attempt.ts'
+import type { ClaimResult } from '../../backends/protocol/index.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { AttemptEnvironment } from '../attempt/attempt.ts'
 import { type Amounts, type AnyHandler, amountOf, type Capacity, type Hold, type ResourceKey } from './capacity.ts'
 
 /** The interval between two reads of the skipped job types. It grows with the number of queues. */

@@ -4,9 +4,11 @@
  * followed by a claim for all partitions once the owners have had a head start. Stealing cannot break the order of a
  * partition: the store leases only its first job, and only to one worker at a time.
  */
+
 import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
-import type { TopicPartitions } from '../topics/partition-assignment.ts'
+import type { ClaimDraft, Collaborator } from '../dispatch/collaborators.ts'
+import type { TopicPartitions } from './partition-assignment.ts'
 
 type TopicFields = Pick<Claim, 'partitions' | 'sharedTopics' | 'uniformTopics'>
 
@@ -25,7 +27,11 @@ type Phase =
   | { readonly kind: 'own'; readonly since: number }
   | { readonly kind: 'stealing'; readonly since: number; readonly topics: readonly string[]; claims: number }
 
-export class WorkStealing {
+export class WorkStealing implements Collaborator {
+  /** The next job of a partition causes no wake-up. */
+  readonly needsClaimWithAcks = true
+  /** False while the last claim has no topic fields. */
+  private hasShapedClaim = false
   /** Null if the next claim begins a new head start. */
   private phase: Phase | null = null
   private ownLoad: OwnLoad = 'idle'
@@ -34,12 +40,24 @@ export class WorkStealing {
     private readonly clock: Clock,
     /** The first position in a claim rotates, so it takes one claim per queue to be sure of reaching every topic. */
     private readonly claimsPerRound: number,
+    public partitions: TopicPartitions,
   ) {}
 
-  /** The topic fields of the next claim. */
-  next(partitions: TopicPartitions | undefined): TopicFields | undefined {
-    if (partitions === undefined) return undefined
-    const { all, own, shared, uniform } = partitions
+  shapeClaim(draft: ClaimDraft): void {
+    this.hasShapedClaim = draft.onlyQueue === undefined
+    if (!this.hasShapedClaim) return
+    draft.fields = this.nextFields()
+    // A store may serve topics out of order.
+    draft.listsAllQueues = true
+  }
+
+  onClaimResult(_claim: Claim, result: ClaimResult): boolean {
+    if (this.hasShapedClaim) this.recordReply(result)
+    return false
+  }
+
+  private nextFields(): TopicFields {
+    const { all, own, shared, uniform } = this.partitions
     if (shared.length === 0) {
       this.phase = null
       return { partitions: all }
@@ -57,7 +75,7 @@ export class WorkStealing {
    * An idle worker keeps stealing while it finds jobs. Other workers steal for only one round: that keeps every
    * partition from starving, and more would make busy workers compete for the same rows.
    */
-  recordReply({ jobs, more }: ClaimResult): void {
+  private recordReply({ jobs, more }: ClaimResult): void {
     const { phase } = this
     if (phase?.kind !== 'stealing') {
       if (more) this.ownLoad = 'saturated'

@@ -9,12 +9,13 @@
  *
  * While the worker prefetches, a handler with short jobs has an *allowance*: jobs beyond its free resources.
  */
-import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
-import type { HandlerTable } from '../../../definitions/handler-table.ts'
+
+import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
+import type { ClaimPlan } from '../dispatch/collaborators.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type Capacity, type ResourceKey } from './capacity.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { ModelLoader } from './model-loader.ts'
-import type { Reservation } from './reservation.ts'
+import type { Reservation, ReservationOptions } from './reservation.ts'
 
 /** Returns how many jobs to prefetch for `parallelism` attempts of the handler at once, which each take `averageMs`. */
 export type PrefetchTarget = (
@@ -24,20 +25,8 @@ export type PrefetchTarget = (
   isInPool: boolean,
 ) => number
 
-export interface ClaimPlan {
-  /** Empty if the claim only makes the store skip the jobs of a model that is not loaded. */
-  readonly handlers: readonly AnyHandler[]
-  /** How many attempts or batches can start, whichever of the handlers they are for. */
-  readonly starts: number
-  /** The most jobs that the claim may return. A batch needs many jobs for each start. */
-  readonly maxJobs: number
-  /** The queues that the claim must name first. */
-  readonly firstQueues: readonly string[]
-  /** True if some of the jobs may have to wait for resources. */
-  readonly usesAllowance: boolean
-}
-
-interface SentPlan extends ClaimPlan {
+/** It has no handlers if the claim only makes the store skip the jobs of a model that is not loaded. */
+interface SentPlan extends Required<ClaimPlan> {
   /** The handlers that were left out because they did not fit. */
   readonly excluded: readonly AnyHandler[]
   readonly allowances: ReadonlyMap<AnyHandler, number>
@@ -66,7 +55,7 @@ export class ClaimPlanner {
   #isFollowUpPrefetching = false
 
   constructor(
-    private readonly handlers: HandlerTable,
+    private readonly env: ReservationOptions['env'],
     private readonly capacity: Capacity,
     private readonly reservation: Reservation,
     private readonly loader: ModelLoader,
@@ -135,6 +124,8 @@ export class ClaimPlanner {
       isPrefetching: prefetch !== null,
       usesAllowance,
       firstQueues: isOffer ? reserved.queues : [],
+      // With demands, only some claims name a given type. In a rotation, those could always start at the same queue.
+      offset: capacity.hasDemands ? this.env.random.next() : 0,
       promised: new Map(promised),
       isCutShort: starts < freeSlots || (hasBatches && maxJobs === starts),
     }
@@ -146,7 +137,7 @@ export class ClaimPlanner {
     const sent = this.#sent
     this.#sent = null
     if (sent === null) return false
-    const claimed = new Set(result.jobs.map((job) => this.handlers.get(job)).filter((each) => each !== undefined))
+    const claimed = new Set(result.jobs.map((job) => this.env.handlers.get(job)).filter((each) => each !== undefined))
     const isFollowUp = this.#followUpCount > 0
     const hadReservation = this.reservation.current !== null
     if (sent.firstQueues.length > 0) this.reservation.onOffered(result, claimed)

@@ -6,9 +6,9 @@
  *
  * Turns apply among equal priorities. A model with more urgent jobs ends a rival's turn, and keeps its own place.
  */
-import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
-import { type Needs, toUnits } from '../../../definitions/resources.ts'
-import type { Model } from '../../pool/model.ts'
+import type { Claim, ClaimResult } from '../../backends/protocol/index.ts'
+import { type Needs, toUnits } from '../../definitions/resources.ts'
+import type { Model } from '../pool/model.ts'
 import { type Amounts, type AnyHandler, add, amountOf, type ResourceKey } from './capacity.ts'
 
 /** A turn lasts this many times as long as swapping two models and swapping them back. */

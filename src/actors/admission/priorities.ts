@@ -2,7 +2,7 @@
  * Reads the jobs that are next in line in a queue. A claim applies priorities only among the types that it names, so
  * the worker has to compare the others itself.
  */
-import type { Reply } from '../../../backends/protocol/index.ts'
+import type { Reply } from '../../backends/protocol/index.ts'
 import type { AnyHandler } from './capacity.ts'
 import type { ReservationOptions } from './reservation.ts'
 

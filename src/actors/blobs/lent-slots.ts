@@ -7,9 +7,10 @@
  */
 import type { TimerHandle } from '../../core/clock.ts'
 import type { AttemptOwner, SlotLender } from '../attempt/attempt-owner.ts'
-import type { Capacity } from './admission/capacity.ts'
+import type { JobListener } from '../dispatch/collaborators.ts'
+import type { Slots } from '../dispatch/slots.ts'
 
-export class LentSlots implements SlotLender {
+export class LentSlots implements SlotLender, JobListener {
   readonly #lenders = new Set<AttemptOwner>()
   /** The handlers that wait for a slot, oldest first. */
   readonly #returning = new Map<AttemptOwner, (() => void)[]>()
@@ -17,7 +18,7 @@ export class LentSlots implements SlotLender {
 
   /** `withoutSlot` is the dispatcher's set of the attempts that it must wait for, although they have no slot. */
   constructor(
-    private readonly capacity: Capacity,
+    private readonly slots: Slots,
     private readonly withoutSlot: Set<AttemptOwner>,
     private readonly wake: () => void,
   ) {}
@@ -29,21 +30,21 @@ export class LentSlots implements SlotLender {
   lend(attempt: AttemptOwner): void {
     this.#lenders.add(attempt)
     this.withoutSlot.add(attempt)
-    this.capacity.running -= 1
+    this.slots.running -= 1
     this.wake()
   }
 
   waitForSlot(attempt: AttemptOwner): Promise<void> {
     return new Promise((resolve) => {
       this.#returning.set(attempt, [...(this.#returning.get(attempt) ?? []), resolve])
-      this.serve()
+      this.#serve()
     })
   }
 
   takeBack(attempt: AttemptOwner): void {
     if (!this.#lenders.delete(attempt)) return
     this.withoutSlot.delete(attempt)
-    this.capacity.running += 1
+    this.slots.running += 1
     for (const resolve of this.#returning.get(attempt) ?? []) resolve()
     if (!this.#returning.delete(attempt)) return
     this.#cancelTimer?.()
@@ -51,10 +52,14 @@ export class LentSlots implements SlotLender {
     this.#watch()
   }
 
+  beforeStarts(): void {
+    this.#serve()
+  }
+
   /** Gives the free slots to the waiting handlers. */
-  serve(): void {
+  #serve(): void {
     if (this.#returning.size === 0) return
-    for (const attempt of this.#returning.keys()) if (this.capacity.emptySlots > 0) this.takeBack(attempt)
+    for (const attempt of this.#returning.keys()) if (this.slots.empty > 0) this.takeBack(attempt)
     this.#watch()
   }
 
