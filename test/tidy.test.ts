@@ -57,9 +57,10 @@ const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['transactions', /^src\/transactions\//],
   ['actors/kernel', /^src\/actors\/kernel\//],
   ['actors/pool', /^src\/actors\/pool\//],
-  ['actors/attempt', /^src\/actors\/(attempt|entities(?!\/event-slot)|live-output|steps)\//],
+  ['actors/attempt', /^src\/actors\/(attempt|live-output|steps)\//],
   ['actors/lease', /^src\/actors\/(lease|maintenance|dependencies)\//],
   ['actors/dispatch', /^src\/actors\/dispatch\//],
+  ['actors/service', /^src\/actors\/worker-service\.ts$/],
   ['actors/features', /^src\/actors\/(admission|batches|blobs|entities|hooks|schedules|topics)\//],
   ['actors/streams', /^src\/actors\/streams\//],
   ['worker', /^src\/worker\//],
@@ -115,6 +116,16 @@ describe('imports', () => {
     const wrong = imports.filter(
       ({ from, to }) => to.startsWith('src/') && from.startsWith('src/') && layerOf(to) > layerOf(from),
     )
+    expect(wrong.map(({ from, to }) => `${from} -> ${to}`)).toEqual([])
+  })
+
+  test('of the kernel, the attempt, the dispatcher and the runtime include no feature, types neither', () => {
+    const core = /^src\/(actors\/(kernel\/|attempt\/|dispatch\/|worker-service)|worker\/(runtime|until-empty)\.ts$)/
+    // The layers alone would allow the rules and definitions of features, which lie below the actors.
+    const feature = /\/(admission|batch(es)?|blobs?|entit(y|ies)|hooks|partitions|schedules?|topics?|xstate)\b/
+    // Any stored value may be a reference, so the kernel declares the interface that loads one, and knows its format.
+    const references = /^src\/(actors\/kernel\/blobs|backends\/value\/blob-ref)\.ts$/
+    const wrong = imports.filter(({ from, to }) => core.test(from) && feature.test(to) && !references.test(to))
     expect(wrong.map(({ from, to }) => `${from} -> ${to}`)).toEqual([])
   })
 

@@ -6,11 +6,11 @@
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
-import { EntityService, type EraseJobs, type WriteObserver } from '../actors/entities/entity-service.ts'
+import type { EraseJobs, WriteObserver } from '../actors/entities/entity-service.ts'
 import type { LateHookService } from '../actors/hooks/worker-hooks.ts'
 import type { ActorServices } from '../actors/kernel/backend-actor.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
-import { type SpanSwitch, traced } from '../actors/kernel/spans.ts'
+import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import type { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import type { SharedRetention } from '../actors/maintenance/shared-retention.ts'
 import type { Scheduler } from '../actors/schedules/scheduler.ts'
@@ -116,6 +116,8 @@ export interface Engine extends ActorServices {
 /** The engine of one worker. Application code runs in the async context in which the worker was created. */
 export interface WorkerEngine extends Engine {
   readonly inContext: InContext
+  /** The timers of the client, which are not bound to that context. */
+  readonly clientTimers: Engine['timers']
 }
 
 /** Returns the services of an attempt that depend on the middleware of the client and of the worker. */
@@ -133,16 +135,7 @@ export function bindMiddleware(
   }
 }
 
-export function createEntityService(engine: Engine, settings: WorkerSettings): EntityService {
-  const { prepareMessage, spans } = engine
-  const middleware = withHook([...engine.middleware, ...settings.middleware], 'enqueue')
-  return new EntityService(engine, engine.stateWatches, (message, isInternal) => {
-    const prepared = prepareMessage(message, isInternal ? [] : middleware)
-    return isInternal ? prepared : traced(spans, [prepared], ([job = prepared]) => job)
-  })
-}
-
 export function bindEngine(engine: Engine): WorkerEngine {
   const inContext = captureContext()
-  return { ...engine, inContext, timers: timersIn(inContext, engine.timers) }
+  return { ...engine, inContext, clientTimers: engine.timers, timers: timersIn(inContext, engine.timers) }
 }

@@ -1,6 +1,8 @@
 /** Describes a worker's peers to its store, so that a wake-up reaches one suitable worker instead of all of them. */
+
 import { hasNonMembers, type MemberRecord } from '../actors/kernel/membership.ts'
 import { digestOf } from '../actors/kernel/task-locks.ts'
+import type { WorkerService } from '../actors/worker-service.ts'
 import type { PeerGroup } from '../backends/backend.ts'
 import type { WorkerSettings } from './engine.ts'
 import type { Fleet } from './fleet.ts'
@@ -65,4 +67,17 @@ export class WorkerPeerGroup implements PeerGroup {
     if (serving.some(({ hasDemands }) => hasDemands)) return null
     return [...new Set(serving.flatMap(({ profile }) => profile ?? []))].filter((name) => name !== this.name)
   }
+}
+
+export function peerGroupOf(
+  fleet: Fleet,
+  settings: WorkerSettings,
+  services: readonly WorkerService[],
+  canStandIn: () => boolean,
+): WorkerPeerGroup {
+  return new WorkerPeerGroup(fleet, settings, {
+    canStandIn,
+    hasDemands: () => services.some(({ hasDemands }) => hasDemands),
+    hasTopics: () => services.some(({ hasPartitions }) => hasPartitions),
+  })
 }

@@ -1,349 +1,248 @@
 /**
  * The runtime of one worker. It builds the tree of actors that claim, run and acknowledge jobs, and stops them in
- * order. `start` resolves only when every actor is ready.
+ * order. `start` resolves only when every actor is ready. Features attach as the services of `services.ts`.
  */
 
-import type { CapacityLimits } from '../actors/admission/capacity.ts'
 import { cancellationOf } from '../actors/attempt/abort-reason.ts'
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
 import { newDeferred } from '../actors/attempt/attempt-updates.ts'
-import { DeduplicationCheck } from '../actors/attempt/deduplication-check.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
-import { LastProgressReader } from '../actors/attempt/last-progress.ts'
 import { eventOf } from '../actors/attempt/lifecycle.ts'
-import { RateLimitPauses } from '../actors/attempt/rate-limit-pauses.ts'
 import { resultWaits } from '../actors/attempt/result-waits.ts'
-import { ShutdownSignal } from '../actors/attempt/shutdown-signal.ts'
-import { TempDirs } from '../actors/attempt/temp-dirs.ts'
-import { UnreadableJobs } from '../actors/attempt/unreadable-jobs.ts'
-import { UpdateWriter } from '../actors/attempt/update-writer.ts'
-import { FailedUploads } from '../actors/blobs/failed-uploads.ts'
 import { flushBriefly } from '../actors/dependencies/dependency-resolver.ts'
 import type { PendingAck } from '../actors/dispatch/ack-queue.ts'
 import { POLL_FACTOR_MAX } from '../actors/dispatch/claim-timer.ts'
 import { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import { Notifier } from '../actors/dispatch/notifier.ts'
 import { CLAIM_PAUSE_MS } from '../actors/dispatch/quarantine.ts'
-import { recallJobs } from '../actors/dispatch/recall.ts'
 import { Shutdown } from '../actors/dispatch/shutdown.ts'
-import type { HeldMessages } from '../actors/entities/held-messages.ts'
-import { warnIfHookMayOverlap } from '../actors/hooks/worker-hooks.ts'
-import { Supervisor } from '../actors/kernel/supervisor.ts'
+import { type Child, Supervisor } from '../actors/kernel/supervisor.ts'
 import { CancelWatch } from '../actors/lease/cancel-watch.ts'
 import { type Keeper, makeKeepers } from '../actors/lease/lease-keepers.ts'
 import { ClockWatch } from '../actors/maintenance/clock-watch.ts'
-import type { HeartbeatOptions, HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
-import { type Reaped, Reaper } from '../actors/maintenance/reaper.ts'
-import { TypeRetention } from '../actors/maintenance/type-retention.ts'
+import type { HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
+import type { Reaped, Reaper } from '../actors/maintenance/reaper.ts'
 import { DevicePool } from '../actors/pool/device-pool.ts'
 import { type LostSlot, LostSlots } from '../actors/pool/lost-slots.ts'
-import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
-import { Scheduler } from '../actors/schedules/scheduler.ts'
-import { CheckpointReader } from '../actors/steps/checkpoint-reader.ts'
-import { UnreadSignals } from '../actors/steps/unread-signals.ts'
-import { PartitionAssignment, warnOfBlockedPartitions } from '../actors/topics/partition-assignment.ts'
-import { watchedPartitions } from '../actors/topics/watched-partitions.ts'
-import { decodeValue } from '../backends/codec.ts'
-import type { Ack, AckResult, CompletionEffects, Heartbeat } from '../backends/protocol/index.ts'
+import type { PoolActor } from '../actors/pool/pool-actor.ts'
+import type { WorkerService } from '../actors/worker-service.ts'
+import type { Ack, AckResult, Heartbeat, Reply } from '../backends/protocol/index.ts'
 import { delay } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { toFailure } from '../core/failure.ts'
 import type { JobId, JobState } from '../core/job.ts'
 import { DEFAULTS } from '../core/options/config.ts'
-import { originOf } from '../core/origin.ts'
 import { logAttempt } from '../core/telemetry.ts'
-import { warnOncePerWorker } from '../core/warnings.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
-import type { RetryOption } from '../definitions/retry-policy.ts'
-import { DispatchFeatures } from './dispatch-features.ts'
-import {
-  bindEngine,
-  bindMiddleware,
-  createEntityService,
-  type Engine,
-  type WorkerEngine,
-  type WorkerSettings,
-} from './engine.ts'
+import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { Fleet } from './fleet.ts'
-import { type IdleSweep, idleSweepsOf } from './idle-sweep.ts'
-import { WorkerPeerGroup } from './peer-group.ts'
+import { newEnvironment, newPool, newReaper, prefetchLimitOf } from './parts.ts'
+import { peerGroupOf, type WorkerPeerGroup } from './peer-group.ts'
 import { publishDefinitions, registerWorker } from './registration.ts'
-import { extensionsOf } from './services.ts'
+import { installServices, startGatesOf } from './services.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, UnattendedEvents } from './unattended-events.ts'
-import { UsageReporter } from './usage-reporter.ts'
-import { WaitingSlots } from './waiting-slots.ts'
+import { untilEmpty } from './until-empty.ts'
+import type { UsageReporter } from './usage-reporter.ts'
 import { attemptFields, runningFields, WorkerListeners } from './worker-events.ts'
 import { assessWorkerHealth, type WorkerHealth } from './worker-health.ts'
-import { initialSize, maxRunning, type ResizeOptions, resized } from './worker-size.ts'
+import { initialSize, maxRunning, type ResizeOptions, resized, type WorkerSize } from './worker-size.ts'
 
 /**
  * A worker with a free slot is stuck if it has not claimed for this many polls, plus the call deadline and any
  * quarantine.
  */
 const QUIET_POLLS = 5
-/** With fewer attempts, one crash dead-letters a job or makes it a suspected poison job. */
-const PREFETCH_ATTEMPTS_MIN = 3
 
 export class Runtime {
   readonly events = new WorkerListeners((event, error) => {
     this.engine.logger.error({ event, err: toFailure(error) }, 'a worker event listener threw an error')
   })
-  private readonly engine: WorkerEngine
-  private readonly supervisor: Supervisor
-  private readonly dispatcher: Dispatcher
-  private readonly features: DispatchFeatures
   readonly keeper: Keeper
-  private readonly fleet: Fleet
-  private readonly heartbeats: HeartbeatSender
-  private readonly partitionAssignment: PartitionAssignment
-  private readonly scheduler: Scheduler
-  private readonly idleSweeps: readonly IdleSweep[]
-  private readonly updates: UpdateWriter
-  private readonly tempDirs: TempDirs
-  /** Background store calls that a shutdown waits for briefly. None of them rejects. */
-  private readonly tasks = new Set<Promise<void>>()
   readonly usage: UsageReporter
   readonly unattended: UnattendedEvents
   readonly published: Pick<Heartbeat, 'queues' | 'definitions'>
-  private readonly actors: readonly Parameters<Supervisor['start']>[0][]
+  private readonly engine: WorkerEngine
+  private readonly env: AttemptEnvironment
+  private readonly fleet: Fleet
+  private readonly supervisor: Supervisor
   private readonly pool: PoolActor<ThreadHandler> | null
-  private readonly heldMessages: HeldMessages
+  private readonly dispatcher: Dispatcher
+  private readonly heartbeats: HeartbeatSender
+  private readonly reaper: Reaper
+  private readonly clockWatch: ClockWatch
+  private readonly shutdown: Shutdown
+  private readonly actors: readonly Child[]
+  /** Filled after the dispatcher is built, because the services and the dispatcher refer to each other. */
+  private readonly services: WorkerService[] = []
+  /** Background store calls that a shutdown waits for briefly. None of them rejects. */
+  private readonly tasks = new Set<Promise<void>>()
   private readonly devices: DevicePool
-  private readonly shutdownSignal: ShutdownSignal
-  private size: CapacityLimits
+  private readonly lostSlotTracker = new LostSlots((slot, change) => this.onSlotChanged(slot, change))
   private readonly stopped = newDeferred()
+  private size: WorkerSize
   private stopping: Promise<void> | null = null
   private stopListening: () => void = () => {}
   private fatalError: HoldfastError | null = null
-  private readonly shutdown: Shutdown
-  private readonly failedUploads = new FailedUploads(() => this.heartbeats.heartbeatNow())
-  private readonly waitingSlots: WaitingSlots
-  private readonly lostSlotTracker = new LostSlots((slot, change) => this.onSlotChanged(slot, change))
 
   constructor(
     shared: Engine,
     readonly settings: WorkerSettings,
   ) {
     const engine = bindEngine(shared)
+    const { backend, clock, timers, logger, inContext } = engine
     this.engine = engine
-    this.published = { queues: settings.queues, ...publishDefinitions(settings) }
-    this.fleet = new Fleet(engine, settings, {
-      published: this.published,
-      isClaiming: () => this.isClaiming,
-      keepsUp: (task): boolean => reaper.keepsUp(task),
-    })
-    const { membership, locks } = this.fleet
-    this.idleSweeps = idleSweepsOf(engine, settings, this.fleet)
-    this.unattended = new UnattendedEvents(engine, this.events, settings.id)
-    const { backend, clock, timers, random, logger, warn, inContext, retention, unknownTypeMs } = engine
-    const { leaseMs, maxBlockedMs, typeLeases, queues, keepLogs } = settings
-    const lingerMs = (jobs: number): number => this.dispatcher.lingerMs(jobs)
-    this.updates = new UpdateWriter({ backend, clock, timers, warn, maxLogLines: keepLogs.lines, lingerMs })
-    this.tempDirs = new TempDirs(warn, shared.timers)
-    this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.onEscalated(error) })
-    this.shutdownSignal = new ShutdownSignal(timers)
     this.size = initialSize(settings)
+    this.published = { queues: settings.queues, ...publishDefinitions(settings) }
+    this.unattended = new UnattendedEvents(engine, this.events, settings.id)
+    this.supervisor = new Supervisor({ clock, logger, onEscalate: (error) => this.onEscalated(error) })
+    this.fleet = this.createFleet()
     this.devices = new DevicePool(settings.resources, settings.handlers.values())
-    const onRetry = (): void => this.dispatcher.wake()
-    this.pool = newPool(engine, settings, {
-      ...{ lost: this.lostSlotTracker, devices: this.devices, onRetry },
-      onStarted: (models) => this.features.setModels(models),
-      maxRunning: (handler) => maxRunning(this.size, handler),
-    })
-    const { keeper, keepers } = makeKeepers({
-      ...{ backend, clock, timers, warn, leaseMs, maxBlockedMs, typeLeases },
-      onBlocked: (blockedMs) => this.onBlocked(blockedMs),
-    })
+    this.pool = this.createPool()
+    this.env = this.createEnvironment()
+    const { keeper, keepers } = this.createKeepers()
+    this.keeper = keeper
     const cancelWatch = new CancelWatch({ timers, keeper, hasReliableHints: () => notifier.receivesCancels })
     const onCancel = (): void => inContext(() => cancelWatch.onHint())
-    const wake = (queue: string | null): void => inContext(() => this.partitionAssignment.onHint(queue))
-    const group = new WorkerPeerGroup(this.fleet, settings, {
-      canStandIn: () => this.dispatcher.canStandIn(),
-      hasDemands: () => this.features.hasDemands,
-      hasTopics: () => this.partitionAssignment.next() !== undefined,
+    const onHint = (queue: string | null): void => inContext(() => this.onHint(queue))
+    const group = peerGroupOf(this.fleet, settings, this.services, () => this.dispatcher.canStandIn())
+    const notifier = new Notifier(backend.backend, settings.queues, onHint, onCancel, group)
+    this.clockWatch = this.createClockWatch()
+    this.dispatcher = this.createDispatcher(notifier)
+    const { services, usage } = this.createServices(notifier)
+    this.services.push(...services)
+    this.usage = usage
+    this.reaper = this.createReaper()
+    this.shutdown = new Shutdown({ ...engine, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
+    this.heartbeats = this.createHeartbeats(group)
+    // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
+    // The pool comes first, because its modules must load before the worker registers or claims.
+    const first = [this.pool, ...services.map(({ actor }) => actor)].filter((actor) => actor != null)
+    this.actors = [...first, this.heartbeats, ...keepers, this.reaper, cancelWatch, notifier, this.dispatcher]
+  }
+
+  private createFleet(): Fleet {
+    return new Fleet(this.engine, this.settings, {
+      published: this.published,
+      isClaiming: () => this.isClaiming,
+      keepsUp: (task) => this.reaper.keepsUp(task),
     })
-    const notifier = new Notifier(backend.backend, queues, wake, onCancel, group)
-    this.partitionAssignment = new PartitionAssignment({
-      ...{ backend, clock, timers, warn, queues },
-      fleet: this.fleet,
-      declaredTopics: settings.topics,
-      claimsAllPartitions: settings.isOneShot,
-      onAssigned: (ownership) => {
-        const worker = { peers: this.fleet.peers, needsResources: this.features.hasDemands }
-        notifier.watchPartitions(ownership.topic, watchedPartitions(ownership, worker))
+  }
+
+  private createPool(): PoolActor<ThreadHandler> | null {
+    return newPool(this.engine, this.settings, {
+      lost: this.lostSlotTracker,
+      devices: this.devices,
+      maxRunning: (handler) => maxRunning(this.size, handler),
+      onRetry: () => this.dispatcher.wake(),
+      onStarted: (imported) => {
+        for (const service of this.services) service.onPoolStarted?.(imported)
       },
-      status: () => this.currentStatus,
-      onPartitions: (partitions) => this.features.setPartitions(partitions),
-      onChange: (queue) => this.dispatcher.wake(queue),
     })
-    const clockWatch = new ClockWatch(engine, {
+  }
+
+  private createEnvironment(): AttemptEnvironment {
+    const { pool, devices, events, lostSlotTracker: lostSlots } = this
+    return newEnvironment(this.engine, this.settings, {
+      ...{ pool, devices, events, lostSlots },
+      status: () => this.currentStatus,
+      heartbeatNow: () => this.heartbeats.heartbeatNow(),
+      lingerMs: (jobs) => this.dispatcher.lingerMs(jobs),
+      onOutlived: (job, cause, hasCompleted) => {
+        for (const service of this.services) service.onOutlived?.(job, cause, hasCompleted)
+      },
+    })
+  }
+
+  private createKeepers(): ReturnType<typeof makeKeepers> {
+    const { backend, clock, timers, warn } = this.engine
+    const { leaseMs, maxBlockedMs, typeLeases } = this.settings
+    const onBlocked = (blockedMs: number): void => this.onBlocked(blockedMs)
+    return makeKeepers({ backend, clock, timers, warn, leaseMs, maxBlockedMs, typeLeases, onBlocked })
+  }
+
+  private createClockWatch(): ClockWatch {
+    return new ClockWatch(this.engine, {
       onRepaired: () => {
         this.heartbeats.heartbeatNow()
         this.dispatcher.wake()
       },
-      renewLeases: () => void keeper.renewNow(),
+      renewLeases: () => void this.keeper.renewNow(),
     })
-    const onStoreTime = (timeMs: number): void => clockWatch.observe(timeMs)
-    this.scheduler = new Scheduler({
-      ...{ backend, clock, timers, random, warn, isOneShot: settings.isOneShot },
-      listeners: engine.schedulers,
-      locks,
-      workerCount: () => membership.counts.recent,
-      onStoreTime,
-      onFired: () => this.dispatcher.wake(),
-    })
-    const { pollMs } = settings
-    const prefetch = prefetchLimitOf(settings, backend.backend.limits.prefetchJobs)
-    const env = this.environment()
-    this.heldMessages = env.entities.heldMessages
-    const waits = resultWaits(shared.timers)
-    this.dispatcher = new Dispatcher({
-      ...{ backend, env, keeper, waits, wakeUps: notifier, queues, leaseMs, prefetch, pollMs },
-      concurrency: settings.concurrency,
+  }
+
+  private createDispatcher(wakeUps: Notifier): Dispatcher {
+    const { engine, settings, env, keeper } = this
+    const { backend, namespace } = engine
+    const { queues, concurrency, leaseMs, pollMs } = settings
+    return new Dispatcher({
+      ...{ backend, namespace, env, keeper, wakeUps, queues, concurrency, leaseMs, pollMs },
+      extensions: { listeners: this.services, gates: startGatesOf(engine, settings.handlers.values()) },
+      waits: resultWaits(engine.clientTimers),
+      prefetch: prefetchLimitOf(settings, backend.backend.limits.prefetchJobs),
       prefetchMode: (settings.prefetch ?? 0) > 0 ? 'lastAttempts' : 'safe',
-      namespace: this.engine.namespace,
       namesAllQueues: settings.isOneShot,
-      isPoller: () => locks.holds('poll'),
+      isPoller: () => this.fleet.locks.holds('poll'),
       mayClaim: () => this.mayClaim,
       onAcknowledged: (outcome, ackResult) => this.onAcknowledged(outcome, ackResult),
-      onStoreTime,
-      extensions: extensionsOf(engine, env, this.failedUploads),
+      onStoreTime: (timeMs) => this.clockWatch.observe(timeMs),
       onLost: (actor) => this.onLeaseLost(actor),
       onDeadlined: (ids) => this.onDeadlined(ids),
       onError: (error) => this.onCallFailed(error),
     })
-    this.features = new DispatchFeatures(this.dispatcher, {
-      size: this.size,
-      lendsSlots: settings.lendsSlots,
-      postponements: settings.handlers.values().some(({ entity }) => entity) ? env.entities.postponements : null,
+  }
+
+  private createServices(notifier: Notifier): ReturnType<typeof installServices> {
+    const { env, published, dispatcher, fleet, pool } = this
+    const { queues, isOneShot } = this.settings
+    return installServices(this.engine, this.settings, {
+      ...{ env, queues, isOneShot, published, dispatcher, notifier, fleet, pool },
+      size: () => this.size,
+      status: () => this.currentStatus,
+      isClaiming: () => this.isClaiming,
+      heartbeatNow: () => this.heartbeats.heartbeatNow(),
+      onStoreTime: (timeMs) => this.clockWatch.observe(timeMs),
+      track: (task) => this.track(task),
     })
-    const reaper = new Reaper({
-      ...{ backend, clock, leaseMs, timers, random, warn, retention, unknownTypeMs },
-      sharedRetention: engine.sharedRetention,
-      reapMs: settings.reapMs,
-      typeRetention: new TypeRetention(engine, this.published),
+  }
+
+  private createReaper(): Reaper {
+    return newReaper(this.engine, this.settings, this.published, {
       skips: (task) => this.fleet.skips(task),
-      dependencyResolver: engine.dependencyResolver,
-      checkSpace: engine.checkSpace,
       afterGap: () => this.keeper.afterGap(),
-      beforeExpiry: (leases) => engine.lateHooks.beforeExpiry(leases),
       onReaped: (reaped) => this.onReaped(reaped),
-      onDependenciesDue: () => engine.dependencyResolver.processDue(),
       onUnknown: (ids) => this.unattended.deadLettered(ids, UNKNOWN_TYPE),
       onOverdue: (ids) => this.onDeadlined(ids),
     })
-    this.keeper = keeper
-    this.shutdown = new Shutdown({ ...engine, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
-    this.waitingSlots = new WaitingSlots({
-      ...{ backend, timers, warn, settings, dispatcher: this.dispatcher, waits },
-      admission: () => this.features.admission,
-      actors: () => keeper.actors,
-      onChange: () => this.heartbeats.heartbeatNow(),
-    })
-    this.usage = new UsageReporter({
-      ...{ clock, timers: shared.timers, handlers: settings.handlers, pool: this.pool },
-      admission: () => this.features.admission,
-      size: () => this.size,
-    })
-    // A worker that is not claiming must not offer to own partitions, because they would stall.
-    const status = () => ({
-      ...this.currentStatus,
-      ...this.partitionAssignment.heartbeatFields(this.isClaiming),
-      ...this.usage.heartbeatFields(),
-      ...env.steps.observer.heartbeatFields(),
-      ...env.unreadableJobs.heartbeatFields(this.failedUploads.blobErrors),
-      ...(this.waitingSlots.areAllWaiting && { isWaitingForJobs: true }),
-    })
-    const onHeartbeat: HeartbeatOptions['onHeartbeat'] = (reply) => {
-      this.partitionAssignment.onHeartbeat()
-      if (reply !== null) reaper.catchUp()
-      if (reply !== null) clockWatch.onHeartbeat(reply.membership?.nowMs, locks.holds('clock'))
-      if (clockWatch.inFlight !== null) this.track(clockWatch.inFlight)
-      if (reply?.scheduleInMs !== undefined) this.scheduler.onNextTick(reply.scheduleInMs)
-    }
-    this.heartbeats = registerWorker(engine, settings, {
-      ...{ status, onHeartbeat, locks },
-      ...(!settings.isOneShot && { membership }),
-      memberFields: () => ({
-        ...this.fleet.memberFields(),
-        ...this.partitionAssignment.memberFields(),
-        ...group.memberFields(),
-      }),
-    })
-    // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
-    // The pool comes first, because its modules must load before the worker registers or claims.
-    const pools = this.pool === null ? [] : [this.pool]
-    this.actors = [
-      ...pools,
-      this.scheduler,
-      this.heartbeats,
-      ...keepers,
-      reaper,
-      cancelWatch,
-      notifier,
-      this.dispatcher,
-    ]
   }
 
-  private environment(): AttemptEnvironment {
-    const { settings, pool, lostSlotTracker: lostSlots, updates } = this
-    const { clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect } = this.engine
-    const { backend, publish, parents, spans, meter } = this.engine
-    const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
-    const recall = (queue: string, key: string | undefined): void => recallJobs(this.engine, queue, 'paused', key)
-    const isStopping = (): boolean => this.stopping !== null
-    const steps = new CheckpointReader({ backend, timers, clock, meter, spans, isStopping })
-    const warnOnce = warnOncePerWorker({ clock, logger, warn })
-    return {
-      ...{ backend, clock, timers, random, logger, warn, inContext, payloadBytesMax, retention, inspect },
-      ...{ workerId, handlers, killGraceMs, defaultRetry, queueRetry, context, logLevel: keepLogs.level },
-      ...{ pool, lostSlots, updates, publish, parents, spans, transaction: settings.transaction },
-      ...bindMiddleware(this.engine, settings),
-      steps,
-      lastProgress: new LastProgressReader(backend, timers),
-      devices: this.devices,
-      shutdownSignal: this.shutdownSignal,
-      tempDirs: this.tempDirs,
-      limits: this.engine.limits,
-      limitWaiters: { runs: new Set(), max: () => Math.ceil(this.currentStatus.concurrency / 2) },
-      callbackUrls: this.engine.callbackUrls,
-      eventService: this.engine.eventService,
-      onOutlived: (...args) => warnIfHookMayOverlap({ handlers, warn }, ...args),
-      warnOnce,
-      listBatchWorkers: () => this.fleet.listBatchWorkers(),
-      entities: createEntityService(this.engine, settings),
-      deduplication: new DeduplicationCheck(backend, clock, warnOnce),
-      unreadSignals: new UnreadSignals(steps, meter, warn),
-      unreadableJobs: new UnreadableJobs(clock, warn, () => this.heartbeats.heartbeatNow()),
-      pauses: new RateLimitPauses({ backend, timers, warn, recall }),
-      onActive: (job) => {
-        if (this.events.has('active')) this.events.emit('active', runningFields(job, workerId))
-      },
-      onProgress: (job, progress) => {
-        if (this.events.has('progress'))
-          this.events.emit('progress', Object.assign(runningFields(job, workerId), { progress: decodeValue(progress) }))
-      },
-    }
+  private createHeartbeats(group: WorkerPeerGroup): HeartbeatSender {
+    const { fleet, env, services } = this
+    const statusSources = [env.steps.observer, env.unreadableJobs, ...services]
+    const memberSources = [fleet, ...services, group]
+    return registerWorker(this.engine, this.settings, {
+      locks: fleet.locks,
+      ...(!this.settings.isOneShot && { membership: fleet.membership }),
+      status: () => Object.assign(this.currentStatus, ...statusSources.map((source) => source.heartbeatFields?.())),
+      memberFields: () => Object.assign({}, ...memberSources.map((source) => source.memberFields?.())),
+      onHeartbeat: (reply) => this.onHeartbeat(reply),
+    })
   }
 
   async start(): Promise<void> {
     this.stopListening = this.engine.backend.backend.onChange(() => this.engine.inContext(() => this.keeper.renewNow()))
-    this.waitingSlots.start()
-    this.shutdownSignal.start()
-    this.tempDirs.start()
-    this.track(this.engine.lateHooks.warnOfMissed(this.published))
+    this.env.shutdownSignal.start()
+    this.env.tempDirs.start()
+    for (const service of this.services) service.start?.()
     try {
       for (const actor of this.actors) {
         this.requireRunning()
         await this.supervisor.start(actor)
       }
       this.requireRunning()
-      for (const sweep of this.idleSweeps) sweep.start()
-      // Other workers refresh after their first heartbeat, which reuses the same connection.
-      if (this.partitionAssignment.isMember) void this.partitionAssignment.refresh()
+      for (const service of this.services) service.onStarted?.()
     } catch (error) {
-      this.waitingSlots.stop()
-      this.shutdownSignal.stop()
+      for (const service of this.services) service.stop?.()
+      this.env.shutdownSignal.stop()
       this.stopListening()
       await this.supervisor.stop()
       this.requireRunning()
@@ -385,13 +284,9 @@ export class Runtime {
       ...this.dispatcher.claimHealth.read(),
       ...facts,
       lostSlots: this.lostSlots,
-      isDeadlocked: this.waitingSlots.isDeadlocked,
-      moduleProblems: [
-        ...(this.pool?.moduleFailures.problems ?? []),
-        ...(this.features.admission?.problems ?? []),
-        ...this.failedUploads.problems,
-      ],
-      isOutOfResources: this.features.admission?.isExhausted === true,
+      isDeadlocked: this.services.some(({ isDeadlocked }) => isDeadlocked),
+      moduleProblems: [this.pool?.moduleFailures, ...this.services].flatMap((source) => source?.problems ?? []),
+      isOutOfResources: this.services.some(({ isOutOfResources }) => isOutOfResources),
       slowInputWarning: this.dispatcher.claims.sizeLimiter.slowInputWarning,
     })
   }
@@ -406,23 +301,8 @@ export class Runtime {
    */
   async whenIdle(): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
-    await this.partitionAssignment.refresh()
-    await this.scheduler.fireAll()
-    const sweeps = [...this.idleSweeps]
-    const { dependencyResolver } = this.engine
-    let seenRounds = 0
-    const makeJobsReady = async (): Promise<boolean> => {
-      while (sweeps.length > 0) if (!(await sweeps.pop()?.run())) return true
-      if (this.tasks.size > 0) await Promise.all(this.tasks)
-      await dependencyResolver.flush()
-      // A round that has already ended counts too. It may have released a job after the store answered the last claim.
-      if (dependencyResolver.finishedRounds === seenRounds)
-        return (await this.scheduler.fireAll()) || this.heldMessages.untilDue()
-      seenRounds = dependencyResolver.finishedRounds
-      return true
-    }
-    await untilEmpty({ dispatcher: this.dispatcher, makeJobsReady, isOver })
-    if (!isOver()) await warnOfBlockedPartitions(Object.keys(this.partitionAssignment.next()?.all ?? {}), this.engine)
+    const { dispatcher, services, tasks } = this
+    await untilEmpty({ dispatcher, dependencyResolver: this.engine.dependencyResolver, services, tasks, isOver })
     return !isOver()
   }
 
@@ -439,11 +319,12 @@ export class Runtime {
     this.engine.inContext(() => {
       this.devices.resize(size.resources)
       this.pool?.resize(size.concurrency)
-      this.features.resize(size)
+      for (const service of this.services) service.onResize?.()
+      this.dispatcher.resize(size.concurrency)
       this.heartbeats.heartbeatNow()
     })
     const fits = ({ active, concurrency }: Dispatcher): boolean =>
-      active <= Math.max(size.concurrency, concurrency) && !this.features.admission?.capacity.isOverbooked
+      active <= Math.max(size.concurrency, concurrency) && !this.services.some(({ isOverbooked }) => isOverbooked)
     await Promise.race([this.dispatcher.until(fits).then(() => this.devices.whenSettled()), this.stopped.promise])
   }
 
@@ -455,31 +336,22 @@ export class Runtime {
       const drained = this.shutdown.drain(deadlineMs)
       if (this.stopping !== null) return this.stopping
       this.stopping = this.shutDown(drained)
-      this.leaveTopics()
+      for (const service of this.services) service.onLeaving?.()
       return this.stopping
     })
   }
 
-  /**
-   * Prompts other workers to reassign this worker's partitions. Called when it stops, and again after its last job
-   * finishes.
-   */
-  private leaveTopics(): void {
-    if (this.partitionAssignment.isMember) this.heartbeats.heartbeatNow()
-  }
-
   private async shutDown(drained: Promise<void>): Promise<void> {
-    this.waitingSlots.stop()
-    for (const sweep of this.idleSweeps) sweep.stop()
-    this.shutdownSignal.onShutdown()
+    for (const service of this.services) service.stop?.()
+    this.env.shutdownSignal.onShutdown()
     await drained
-    this.shutdownSignal.stop()
-    if (this.dispatcher.isQuiet) this.leaveTopics()
+    this.env.shutdownSignal.stop()
+    if (this.dispatcher.isQuiet) for (const service of this.services) service.onLeaving?.()
     else this.heartbeats.giveUpOnStore()
     this.stopListening()
-    this.updates.stop()
+    this.env.updates.stop()
     await this.supervisor.stop()
-    const tempDirsRemoved = this.tempDirs.stop()
+    const tempDirsRemoved = this.env.tempDirs.stop()
     if (tempDirsRemoved !== null) await tempDirsRemoved
     const { dependencyResolver, timers } = this.engine
     if (this.dispatcher.isQuiet && this.tasks.size > 0)
@@ -492,6 +364,21 @@ export class Runtime {
   private track(task: Promise<void>): void {
     this.tasks.add(task)
     void task.then(() => this.tasks.delete(task))
+  }
+
+  private onHint(queue: string | null): void {
+    this.dispatcher.wake(queue)
+    for (const service of this.services) service.onHint?.()
+  }
+
+  private onHeartbeat(reply: Reply<'worker.heartbeat'> | null): void {
+    const { clockWatch } = this
+    for (const service of this.services) service.onHeartbeat?.(reply)
+    if (reply !== null) {
+      this.reaper.catchUp()
+      clockWatch.onHeartbeat(reply.membership?.nowMs, this.fleet.locks.holds('clock'))
+    }
+    if (clockWatch.inFlight !== null) this.track(clockWatch.inFlight)
   }
 
   private onAcknowledged({ actor, ack }: PendingAck, ackResult: AckResult): void {
@@ -511,17 +398,8 @@ export class Runtime {
     }
     if (state !== 'completed' && state !== 'dlq' && state !== 'cancelled') return
     if (state === 'completed' && ackResult === 'alreadyApplied') this.track(actor.env.unreadSignals.check(actor.job))
-    if (ack.kind === 'complete' && ack.effects !== undefined) this.onEffectsApplied(actor, ack.effects)
+    for (const service of this.services) service.onFinished?.(actor.job, ack)
     this.engine.onFinished(actor.job.id)
-    const schedule = originOf(actor.job.metadata)?.schedule
-    if (schedule?.isAwaited === true) this.scheduler.onRunFinished(schedule.id)
-  }
-
-  private onEffectsApplied({ env }: JobActor, effects: CompletionEffects): void {
-    // The claim in the same call may have run before the new jobs were stored.
-    if (effects.jobs.length > 0) this.dispatcher.wake()
-    const cleanup = env.entities.afterCommit(effects)
-    if (cleanup !== null) this.track(cleanup)
   }
 
   /** False for a successful attempt that is neither logged nor listened to. Its event fields need not be built. */
@@ -531,7 +409,7 @@ export class Runtime {
   }
 
   private onDeadlined(ids: readonly JobId[]): void {
-    this.track(this.engine.lateHooks.afterDeadline(ids))
+    for (const service of this.services) service.onDeadlined?.(ids)
     this.unattended.deadLettered(ids, DEADLINE_PASSED)
   }
 
@@ -577,10 +455,9 @@ export class Runtime {
   private onSlotChanged(slot: LostSlot, change: 'lost' | 'recovered'): void {
     const { jobId, type, attempt, where } = slot
     const fields = { job_id: jobId, type, attempt, where, lost_slots: this.lostSlotTracker.count }
-    if (change === 'lost') {
+    if (change === 'lost')
       this.engine.logger.warn(fields, 'a handler could not be stopped; its slot is lost until the handler finishes')
-      this.features.admission?.keepFor(slot)
-    } else this.features.admission?.release(slot)
+    for (const service of this.services) service.onSlotChanged?.(slot, change)
     this.dispatcher.wake()
     const event = { ...slot, workerId: this.settings.id, lostSlots: this.lostSlotTracker.count }
     this.events.emit(change === 'lost' ? 'slotLost' : 'slotRecovered', event)
@@ -602,56 +479,4 @@ export class Runtime {
     this.events.emit('error', this.fatalError)
     void this.stop(0)
   }
-}
-
-/** Creates the pool of threads and processes for the `inThread` handlers. Returns null if all handlers run inline. */
-function newPool(
-  { timers, logger, warn }: Pick<Engine, 'timers' | 'logger' | 'warn'>,
-  { handlers, concurrency: threads }: WorkerSettings,
-  hooks: Pick<PoolOptions<ThreadHandler>, 'lost' | 'devices' | 'onRetry' | 'onStarted' | 'maxRunning'>,
-): PoolActor<ThreadHandler> | null {
-  const modules = handlers.values().filter((handler): handler is ThreadHandler => handler.kind === 'thread')
-  if (modules.length === 0) return null
-  const onIdleCrash = (error: unknown): void => logger.warn({ err: error }, 'an idle handler thread or process crashed')
-  return new PoolActor({ threads, timers, modules, onIdleCrash, warn, ...hooks })
-}
-
-interface UntilEmptyOptions {
-  readonly dispatcher: Dispatcher
-  /** Releases the children of finished jobs and fires due schedules. Returns true if that made any job ready. */
-  readonly makeJobsReady: () => Promise<boolean>
-  /** True once the worker is stopping or has failed. */
-  readonly isOver: () => boolean
-}
-
-/** Resolves when `runUntilEmpty()` is done. The dispatcher claims nothing afterwards. */
-async function untilEmpty({ dispatcher, makeJobsReady, isOver }: UntilEmptyOptions): Promise<void> {
-  await dispatcher.until(({ isIdle }) => isIdle || isOver())
-  while (!isOver()) {
-    const { started } = dispatcher.counts
-    const hasNewJobs = await makeJobsReady()
-    const answered = dispatcher.counts.answered + (hasNewJobs ? 1 : 0)
-    if (hasNewJobs) dispatcher.wake()
-    // A notification may have triggered a claim in the meantime. The claimed jobs must run here, because another
-    // `runUntilEmpty` may have seen an empty queue and returned.
-    await dispatcher.until(({ isIdle, counts }) => (isIdle && counts.answered >= answered) || isOver())
-    if (!hasNewJobs && dispatcher.isIdle && dispatcher.counts.started === started) break
-  }
-  dispatcher.drain()
-}
-
-const hasFewAttempts = (retry: RetryOption | null | undefined): boolean =>
-  typeof retry === 'object' && retry !== null && retry.attempts < PREFETCH_ATTEMPTS_MIN
-
-/**
- * Chooses how many jobs a worker may prefetch. By default, a worker does not prefetch if one of its retry policies has
- * few attempts, or a definition has a low `maxCrashes`. A job can inherit these limits without the store knowing, and
- * the reaper would then charge the job for a crash although it had not started.
- */
-function prefetchLimitOf(settings: WorkerSettings, storeDefault: number = DEFAULTS.prefetch): number {
-  const { prefetch, retry, queueRetry, handlers } = settings
-  if (prefetch !== null) return prefetch
-  const policies = [retry, ...queueRetry.values(), ...handlers.values().map(({ contract }) => contract.retry)]
-  const hasFewCrashes = handlers.values().some(({ contract }) => contract.maxCrashes < DEFAULTS.maxCrashes)
-  return policies.some(hasFewAttempts) || hasFewCrashes ? 0 : storeDefault
 }

@@ -1,6 +1,7 @@
 /** Lists the features that attach to a worker, each with the condition under which the worker needs it. */
-import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
-import type { AttemptExtensions, JobActor, StartGate } from '../actors/attempt/job-actor.ts'
+import type { Admission } from '../actors/admission/admission.ts'
+import { AdmissionService } from '../actors/admission/worker-admission.ts'
+import type { StartGate } from '../actors/attempt/job-actor.ts'
 import { waitForReplacedJobs } from '../actors/attempt/replacement-delay.ts'
 import {
   definesKeys,
@@ -9,26 +10,84 @@ import {
   restoreEarlierRun,
   warnOfMissingKeys,
 } from '../actors/attempt/start-gates.ts'
-import type { FailedUploads } from '../actors/blobs/failed-uploads.ts'
-import { attachBlobs, loadBlobInput } from '../actors/blobs/worker-blobs.ts'
-import { attachEntity } from '../actors/entities/worker-entities.ts'
-import { attachMissingHooks } from '../actors/hooks/worker-hooks.ts'
+import { BatchDispatch } from '../actors/batches/batch-dispatch.ts'
+import type { Batcher } from '../actors/batches/batcher.ts'
+import { loadBlobInput, serveBlobs } from '../actors/blobs/worker-blobs.ts'
+import type { AnyHandler, ClaimRule } from '../actors/dispatch/collaborators.ts'
+import { EntityService } from '../actors/entities/entity-service.ts'
+import type { BlockedBy } from '../actors/entities/event-slot/event-slot.ts'
+import { serveEntities } from '../actors/entities/worker-entities.ts'
+import { attachMissingHooks, serveHooks } from '../actors/hooks/worker-hooks.ts'
+import { traced } from '../actors/kernel/spans.ts'
+import type { ModuleFailures } from '../actors/pool/module-failures.ts'
 import { waitForEarlierRuns } from '../actors/schedules/replay-delay.ts'
+import { serveSchedules } from '../actors/schedules/worker-schedules.ts'
+import { serveTopics } from '../actors/topics/worker-topics.ts'
+import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
 import type { Handler } from '../definitions/handler.ts'
-import type { Engine } from './engine.ts'
+import { withHook } from '../definitions/middleware.ts'
+import type { Engine, WorkerEngine, WorkerSettings } from './engine.ts'
+import type { Fleet } from './fleet.ts'
+import { UsageReporter, type UsageSources } from './usage-reporter.ts'
+import { WaitingSlots } from './waiting-slots.ts'
 
-export function extensionsOf(engine: Engine, env: AttemptEnvironment, failedUploads: FailedUploads): AttemptExtensions {
-  const { blobs } = engine.backend
-  const handlers = env.handlers.values()
-  const onClaimed = [
-    handlers.some(({ entity }) => entity !== undefined) && ((actor: JobActor) => attachEntity(actor, env.entities)),
-    blobs !== null && ((actor: JobActor) => attachBlobs(actor, blobs, failedUploads)),
-  ].filter((listener) => listener !== false)
-  return { onClaimed, gates: startGatesOf(engine, handlers) }
+interface Host extends ServiceHost {
+  readonly fleet: Fleet
+  readonly pool: UsageSources['pool']
+  readonly size: UsageSources['size']
+}
+
+interface Installed {
+  readonly services: readonly WorkerService[]
+  readonly usage: UsageReporter
+}
+
+/** Creates the services, which attach their parts to the dispatcher. The worker calls them in the returned order. */
+export function installServices(engine: WorkerEngine, settings: WorkerSettings, host: Host): Installed {
+  const { backend, clock, timers, warn } = engine
+  const { dispatcher, pool, size } = host
+  const handlers = settings.handlers.values()
+  const admission = (): Admission | null => resources.admission
+  const blockedBy: BlockedBy = (tasks, machines) => admission()?.blockedBy(tasks, machines) ?? []
+
+  // The worker's handlers and options decide whether it needs these.
+  if (pool !== null) dispatcher.attach(skipFailedModules(pool.moduleFailures, handlers))
+  const blobs = backend.blobs === null ? null : serveBlobs(host, backend.blobs, settings.lendsSlots)
+  const batcher = handlers.some(({ batch }) => batch !== undefined) ? attachBatches(host, admission) : null
+  const hasEntities = handlers.some(({ entity }) => entity !== undefined)
+  const entities = hasEntities ? serveEntities(host, createEntityService(engine, settings), blockedBy) : null
+  const resources = new AdmissionService(host, size, batcher)
+
+  // Every worker needs these, because any client can create a topic, a schedule or a job with hooks at any time.
+  const topics = serveTopics(host, settings.topics, () => resources.hasDemands)
+  const schedules = serveSchedules(host, engine.schedulers)
+  const hooks = serveHooks(host, engine.lateHooks)
+
+  // Every worker reports how it uses its slots.
+  const usage = new UsageReporter({
+    clock,
+    timers: engine.clientTimers,
+    handlers: settings.handlers,
+    pool,
+    admission,
+    size,
+  })
+  const waitingSlots = new WaitingSlots({
+    ...{ backend, timers, warn, settings, dispatcher, admission },
+    waits: dispatcher.options.waits,
+    actors: () => dispatcher.leased,
+    onChange: host.heartbeatNow,
+  })
+
+  const services = [topics, schedules, hooks, resources, blobs, entities, usage, waitingSlots]
+  return { services: services.filter((service) => service !== null), usage }
 }
 
 /** A gate without a condition depends on the job alone, and any producer can enqueue such a job. */
-function startGatesOf({ backend, lateHooks }: Engine, handlers: readonly Handler<unknown>[]): readonly StartGate[] {
+export function startGatesOf(
+  { backend, lateHooks }: Engine,
+  handlers: readonly Handler<unknown>[],
+): readonly StartGate[] {
   return [
     // Hooks come first, because a later gate may dead-letter the job.
     handlers.some(({ contract }) => contract.hooks !== undefined) && attachMissingHooks(lateHooks),
@@ -40,4 +99,30 @@ function startGatesOf({ backend, lateHooks }: Engine, handlers: readonly Handler
     waitForReplacedJobs,
     waitForEarlierRuns,
   ].filter((gate) => gate !== false)
+}
+
+function attachBatches({ dispatcher, fleet }: Host, admission: () => Admission | null): Batcher {
+  const countStartable = (slots: number): number => admission()?.countStartableBatches(slots) ?? slots
+  const { batcher } = dispatcher.attach(new BatchDispatch(dispatcher, countStartable, () => fleet.listBatchWorkers()))
+  dispatcher.jobs.addRoom(batcher)
+  return batcher
+}
+
+function createEntityService(engine: Engine, settings: WorkerSettings): EntityService {
+  const { prepareMessage, spans } = engine
+  const middleware = withHook([...engine.middleware, ...settings.middleware], 'enqueue')
+  return new EntityService(engine, engine.stateWatches, (message, isInternal) => {
+    const prepared = prepareMessage(message, isInternal ? [] : middleware)
+    return isInternal ? prepared : traced(spans, [prepared], ([job = prepared]) => job)
+  })
+}
+
+/** Leaves jobs in the store while their handler's module fails to load. */
+function skipFailedModules(failures: ModuleFailures, all: readonly AnyHandler[]): ClaimRule {
+  return {
+    claimable: (handlers) => handlers.filter((handler) => !failures.blocks(handler)),
+    get skipsJobs(): boolean {
+      return all.some((handler) => failures.blocks(handler))
+    },
+  }
 }

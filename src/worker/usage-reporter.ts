@@ -1,7 +1,9 @@
 /** Gathers a worker's memory, CPU, pools, resources and handler limits for its heartbeats and metrics. */
+
 import type { Admission, HandlerStatus } from '../actors/admission/admission.ts'
 import type { CapacityLimits } from '../actors/admission/capacity.ts'
 import type { PoolActor, PoolStatus } from '../actors/pool/pool-actor.ts'
+import type { WorkerService } from '../actors/worker-service.ts'
 import { type Clock, systemTimers, type Timers } from '../core/clock.ts'
 import { readProcessUsage, type TreeUsage } from '../core/programs/process-usage.ts'
 import type { HandlerUsage, PoolUsage, WorkerUsage } from '../core/worker-usage.ts'
@@ -32,7 +34,7 @@ export interface UsageReading extends Required<Pick<WorkerUsage, 'resources' | '
   readonly childMemoryMb: number | null
 }
 
-export class UsageReporter {
+export class UsageReporter implements WorkerService {
   readonly #sources: UsageSources
   #cpuWindow: { readonly startedAt: number; readonly usage: TreeUsage } | null = null
   #cpu: Pick<WorkerUsage, 'cpuCores' | 'childCpuCores'> = {}

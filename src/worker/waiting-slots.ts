@@ -4,12 +4,14 @@
  * The same applies with free slots, if the waiting handlers hold the resources that the awaited jobs need.
  * Checks run only while the process has a pending wait.
  */
+
 import type { Admission } from '../actors/admission/admission.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { markHandler, type ResultWaits } from '../actors/attempt/result-waits.ts'
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import { WITHOUT_VALUES } from '../actors/kernel/job-reads.ts'
 import { readStates } from '../actors/kernel/store-reads.ts'
+import type { WorkerService } from '../actors/worker-service.ts'
 import { queueOf } from '../backends/shared/retention.ts'
 import type { TimerHandle } from '../core/clock.ts'
 import type { JobId } from '../core/job.ts'
@@ -30,7 +32,7 @@ export interface WaitingSlotsOptions extends Pick<Engine, 'backend' | 'timers' |
   readonly onChange: () => void
 }
 
-export class WaitingSlots {
+export class WaitingSlots implements WorkerService {
   readonly #options: WaitingSlotsOptions
   readonly #markers = new WeakMap<JobActor, string>()
   /** The attempts that were the head of a sequence at the last check. */
@@ -58,6 +60,10 @@ export class WaitingSlots {
 
   start(): void {
     this.#options.waits.listeners.add(this.#scheduleCheck)
+  }
+
+  heartbeatFields(): { readonly isWaitingForJobs?: true } {
+    return this.areAllWaiting ? { isWaitingForJobs: true } : {}
   }
 
   stop(): void {

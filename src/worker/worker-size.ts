@@ -15,6 +15,9 @@ import {
 } from '../definitions/resources.ts'
 import type { WorkerSettings } from './engine.ts'
 
+/** The limits that `resize` can change. */
+export type WorkerSize = CapacityLimits
+
 /** Options of `worker.resize()`. Everything that is omitted keeps its current value. */
 export interface ResizeOptions {
   /** Maximum number of handlers that run concurrently. */
@@ -30,7 +33,7 @@ export interface ResizeOptions {
 
 const OPTIONS = new Set(['concurrency', 'resources', 'handlers'])
 
-export function initialSize({ concurrency, resources, handlers }: WorkerSettings): CapacityLimits {
+export function initialSize({ concurrency, resources, handlers }: WorkerSettings): WorkerSize {
   const limited = handlers
     .values()
     .flatMap((handler) => (handler.concurrency ? [[handler, handler.concurrency] as const] : []))
@@ -38,10 +41,7 @@ export function initialSize({ concurrency, resources, handlers }: WorkerSettings
 }
 
 /** Returns how many attempts of a handler the worker can run at once. */
-export function maxRunning(
-  { concurrency, resources, handlerLimits }: CapacityLimits,
-  handler: Handler<unknown>,
-): number {
+export function maxRunning({ concurrency, resources, handlerLimits }: WorkerSize, handler: Handler<unknown>): number {
   const byNeeds = Object.entries(totalNeedsOf(handler)).map(([name, amount]) =>
     Math.floor(toUnits(sizeOf(resources[name] ?? 0)) / toUnits(amount)),
   )
@@ -49,7 +49,7 @@ export function maxRunning(
 }
 
 /** Returns the size after the change. Throws INVALID_ARGUMENT, so an invalid call changes nothing. */
-export function resized(size: CapacityLimits, options: ResizeOptions, { handlers }: WorkerSettings): CapacityLimits {
+export function resized(size: WorkerSize, options: ResizeOptions, { handlers }: WorkerSettings): WorkerSize {
   refuseUnknown(options, OPTIONS, 'options')
   const { concurrency = size.concurrency, handlers: limitsByType = {} } = options
   const changed = parseResources(options.resources, 'resources')

@@ -3,7 +3,7 @@
  * The runtime creates the environment once, and every `JobActor` reads it.
  */
 
-import type { Ack, ClaimedJob, JobUpdate, StoredWorker } from '../../backends/protocol/index.ts'
+import type { Ack, ClaimedJob, JobUpdate } from '../../backends/protocol/index.ts'
 import { type AttemptCounts, decideFailure } from '../../backends/rules.ts'
 import type { InContext } from '../../core/async-context.ts'
 import { withDeadline } from '../../core/clock.ts'
@@ -24,7 +24,6 @@ import { DEFAULT_RETRY, parseRetryPolicy, type RetryOption } from '../../definit
 import type { PublishEvent } from '../../definitions/stream.ts'
 import type { CallbackUrls } from '../../steps/callback-urls.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
-import type { EntityService } from '../entities/entity-service.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import type { LimitCalls } from '../kernel/limit-calls.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
@@ -53,8 +52,6 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   readonly warn: Warn
   /** Logs the codes whose scope is the worker. */
   readonly warnOnce: WarnOnce
-  /** Reads the heartbeats of this worker, and of others that may take its surplus batches. */
-  readonly listBatchWorkers: () => Promise<readonly StoredWorker[]>
   /** Runs a handler in the worker's async context, so that it does not inherit the context of the previous handler. */
   readonly inContext: InContext
   readonly workerId: string
@@ -106,7 +103,6 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   /** Null if the client lacks the `callbacks` option. */
   readonly callbackUrls: CallbackUrls | null
   readonly eventService: EventService
-  readonly entities: EntityService
   readonly parents: (reader: ParentsReader) => Promise<readonly ParentJob[]>
 }
 

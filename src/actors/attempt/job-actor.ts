@@ -57,10 +57,14 @@ export type StartGate = (actor: JobActor, handler: Handler<unknown>) => Promise<
 /** Runs after the attempt is over. Calls `next` exactly once, with the same ack or a replacement. */
 export type AckStep = (ack: Ack | null, next: (ack: Ack | null) => void) => void
 
+export interface AttemptListener {
+  /** Called for each claimed job, which may then wait for a slot or be released. */
+  onClaimed?(actor: JobActor): void
+}
+
 /** The additions of a worker's features to each of its attempts. */
 export interface AttemptExtensions {
-  /** Called for each claimed job, which may then wait for a slot or be released. */
-  readonly onClaimed: readonly ((actor: JobActor) => void)[]
+  readonly listeners: readonly AttemptListener[]
   readonly gates: readonly StartGate[]
 }
 
@@ -137,7 +141,7 @@ export class JobActor implements CallOwner, Member {
     this.leaseConfirmedAt = hooks.claimedAt
     this.lifecycle = createLifecycle(job.id, 'queued', env.inspect)
     this.lifecycle.send('claim')
-    for (const listener of hooks.extensions.onClaimed) listener(this)
+    for (const listener of hooks.extensions.listeners) listener.onClaimed?.(this)
   }
 
   /** True from the start of the attempt until it is over. */

@@ -5,6 +5,7 @@ import type { ClaimDraft, Collaborator } from '../dispatch/collaborators.ts'
 import type { Dispatcher } from '../dispatch/dispatcher.ts'
 import { TimeSlice } from '../dispatch/time-slice.ts'
 import { Batcher } from './batcher.ts'
+import type { ListWorkers } from './surplus-batches.ts'
 
 interface BatchDemand {
   /** A fill claim only completes batches, so it may ask for fewer jobs than could start. */
@@ -36,11 +37,13 @@ export class BatchDispatch implements Collaborator {
   constructor(
     private readonly dispatcher: Dispatcher,
     private readonly countStartable: (slots: number) => number,
+    listWorkers: ListWorkers,
   ) {
     const { jobs, slots, options } = dispatcher
     this.slice = new TimeSlice(options.env, () => dispatcher.tell({ type: 'wake' }))
     this.batcher = new Batcher({
       env: options.env,
+      listWorkers,
       claimJobs: options.backend.backend.limits.claimJobs,
       waitsForJobs: options.namesAllQueues !== true,
       concurrency: () => slots.total,

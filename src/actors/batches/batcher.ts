@@ -17,7 +17,7 @@ import type { FinishedAttempts, HandlerRoom } from '../dispatch/collaborators.ts
 import { BatchBuffer, type BufferAccess } from './batch-buffer.ts'
 import { BatchRun } from './batch-run.ts'
 import { PauseCheck } from './pause-check.ts'
-import { SurplusBatches } from './surplus-batches.ts'
+import { type ListWorkers, SurplusBatches } from './surplus-batches.ts'
 import { WaitingLog } from './waiting-log.ts'
 
 /** A worker may gather one batch per slot, and at least this many, so that few slots can serve several types or keys. */
@@ -33,6 +33,7 @@ export interface BatcherOptions {
   readonly claimJobs: number
   /** False for a worker that stops when its queues are empty. It ignores `maxWait`. */
   readonly waitsForJobs: boolean
+  readonly listWorkers: ListWorkers
   readonly concurrency: () => number
   /** Calls `start` once the jobs of a batch have their resources. */
   readonly begin: (actors: readonly JobActor[], now: number, start: (now: number) => void) => void
@@ -68,7 +69,7 @@ export class Batcher implements HandlerRoom {
       release: (matches) => options.release(this.takeMatching(matches)),
     }
     this.pauseCheck = new PauseCheck(access)
-    this.surplus = new SurplusBatches(access)
+    this.surplus = new SurplusBatches(access, options.listWorkers)
     this.waitingLog = new WaitingLog(access)
   }
 

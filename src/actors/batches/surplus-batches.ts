@@ -21,6 +21,9 @@ const INTERVAL_MAX_MS = 500
 /** A worker claims nothing while batches wait for a slot. This limits the delay for urgent jobs and other queues. */
 const HOLD_MAX_MS = 30_000
 
+/** Reads the heartbeats of this worker, and of others that may take its surplus batches. */
+export type ListWorkers = () => Promise<readonly StoredWorker[]>
+
 export class SurplusBatches {
   private timer: TimerHandle = null
   private isChecking = false
@@ -31,7 +34,10 @@ export class SurplusBatches {
    */
   private readonly usedHeartbeats = new Map<string, number>()
 
-  constructor(private readonly access: BufferAccess) {}
+  constructor(
+    private readonly access: BufferAccess,
+    private readonly listWorkers: ListWorkers,
+  ) {}
 
   /** Must be called whenever the ready batches change. The timer runs only while a batch is ready. */
   update(): void {
@@ -58,7 +64,7 @@ export class SurplusBatches {
   private async releaseSurplus(): Promise<void> {
     const { env, concurrency, release, onChange } = this.access
     if (this.waitingFor(SHARE_AFTER_MS).length === 0) return
-    const workers = await env.listBatchWorkers()
+    const workers = await this.listWorkers()
     // The worker keeps one batch per slot. Otherwise slow single jobs could overtake a batch again after each release.
     const heldTooLong = this.waitingFor(HOLD_MAX_MS).slice(concurrency())
     const surplus = [...new Set([...this.shareOf(workers), ...heldTooLong])]

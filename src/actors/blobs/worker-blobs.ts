@@ -1,9 +1,12 @@
 /** Attaches the blob store to a worker whose client has one. */
+
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import type { JobActor, StartGate } from '../attempt/job-actor.ts'
 import { type Blobs, loadField } from '../kernel/blobs.ts'
+import type { ServiceHost, WorkerService } from '../worker-service.ts'
 import { AttemptBlobs } from './attempt-blobs.ts'
-import type { FailedUploads } from './failed-uploads.ts'
+import { FailedUploads } from './failed-uploads.ts'
+import { LentSlots } from './lent-slots.ts'
 
 /** The input is loaded in the job's slot, so memory follows the slots and not the prefetched jobs. */
 export const loadBlobInput: StartGate = (actor) => (isBlobRef(actor.job.payload) ? load(actor) : null)
@@ -15,8 +18,25 @@ async function load(actor: JobActor): Promise<null> {
   return null
 }
 
-export function attachBlobs(actor: JobActor, blobs: Blobs, failedUploads: FailedUploads): void {
-  const transfers = new AttemptBlobs(blobs, actor, failedUploads)
-  actor.transfers = transfers
-  actor.beforeAck(transfers.uploadAck)
+export function serveBlobs(
+  { env, dispatcher, heartbeatNow }: ServiceHost,
+  blobs: Blobs,
+  lendsSlots: boolean,
+): WorkerService {
+  const { jobs, slots } = dispatcher
+  const failedUploads = new FailedUploads(heartbeatNow)
+  if (lendsSlots)
+    jobs.addHooks({ slots: dispatcher.attach(new LentSlots(slots, jobs.withoutSlot, () => dispatcher.wake())) })
+  return {
+    onClaimed(actor: JobActor): void {
+      const transfers = new AttemptBlobs(blobs, actor, failedUploads)
+      actor.transfers = transfers
+      actor.beforeAck(transfers.uploadAck)
+    },
+    // Failed uploads and unreadable values share one list of limited length.
+    heartbeatFields: () => env.unreadableJobs.heartbeatFields(failedUploads.blobErrors),
+    get problems(): readonly string[] {
+      return failedUploads.problems
+    },
+  }
 }

@@ -1,6 +1,6 @@
 /**
  * The interfaces through which features take part in dispatching. The dispatcher knows no feature, and a worker with
- * only plain handlers attaches none. `worker/dispatch-features.ts` lists them.
+ * only plain handlers attaches none. `worker/services.ts` lists them.
  */
 import type { Ack, Claim, ClaimedJob, ClaimResult } from '../../backends/protocol/index.ts'
 import type { Handler } from '../../definitions/handler.ts'

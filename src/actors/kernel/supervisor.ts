@@ -10,7 +10,7 @@ const RESTARTS_MAX = 3
 const WINDOW_MS = 60_000
 
 /** An `Actor`, or the pool, which has no mailbox and replaces its failed threads and processes itself. */
-interface Child {
+export interface Child {
   readonly name: string
   start(): Promise<void>
   stop(): Promise<void>

@@ -23,7 +23,7 @@ export interface PartitionAssignmentOptions extends ActorServices {
   readonly fleet: { readonly membership: Membership; readonly locks: TaskLocks; readonly peers: readonly FleetMember[] }
   readonly status: () => Member
   /** Called when new jobs may be claimable. */
-  readonly onChange: (queue?: string | null) => void
+  readonly onChange: () => void
   /** Called before `onChange` with the partitions that claims can ask for. */
   readonly onPartitions: (partitions: TopicPartitions) => void
   /** Called with the owners of a topic whenever they have been computed. */
@@ -108,10 +108,9 @@ export class PartitionAssignment {
     })
   }
 
-  /** Handles a hint, which means that a job is ready or that a worker has stopped. */
-  onHint(queue: string | null): void {
-    this.options.onChange(queue)
-    if (this.timer !== null || !this.isMember) return
+  /** Called after a hint, which means that a job is ready or that a worker has stopped. */
+  refreshSoon(): void {
+    if (this.timer !== null) return
     const { clock, timers } = this.options
     const pauseMs = Math.max(REFRESH_MS, REFRESH_MS_PER_WORKER * this.options.fleet.membership.counts.recent)
     const refresh = (): void => {

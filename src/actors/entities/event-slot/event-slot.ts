@@ -25,7 +25,7 @@ const PAUSE_FACTOR = 10
 const PAUSE_MAX_MS = 2_000
 
 /** Returns the machines that would lack the resources for a job even if only `tasks` were running. */
-type BlockedBy = (tasks: readonly JobActor[], machines: readonly AnyHandler[]) => readonly AnyHandler[]
+export type BlockedBy = (tasks: readonly JobActor[], machines: readonly AnyHandler[]) => readonly AnyHandler[]
 
 /** True if one of the limits applies to a job with this key. */
 const appliesTo = ({ queue, keys }: LiftedLimits, key: string | undefined): boolean =>

@@ -1,0 +1,52 @@
+/** Attaches topics to a worker. They take part in its claims only once one of its queues is known to be a topic. */
+import type { ServiceHost, WorkerService } from '../worker-service.ts'
+import { PartitionAssignment, warnOfBlockedPartitions } from './partition-assignment.ts'
+import { watchedPartitions } from './watched-partitions.ts'
+import { WorkStealing } from './work-stealing.ts'
+
+export function serveTopics(
+  host: ServiceHost,
+  declaredTopics: readonly string[],
+  hasDemands: () => boolean,
+): WorkerService {
+  const { env, queues, fleet, dispatcher, notifier, status } = host
+  const { backend, clock, timers, warn } = env
+  let stealing: WorkStealing | null = null
+  const assignment = new PartitionAssignment({
+    ...{ backend, clock, timers, warn, queues, fleet, declaredTopics, status },
+    claimsAllPartitions: host.isOneShot,
+    onAssigned: (ownership) => {
+      const worker = { peers: fleet.peers, needsResources: hasDemands() }
+      notifier.watchPartitions(ownership.topic, watchedPartitions(ownership, worker))
+    },
+    onPartitions: (partitions) => {
+      stealing ??= dispatcher.attach(new WorkStealing(clock, queues.length, partitions))
+      stealing.partitions = partitions
+    },
+    onChange: () => dispatcher.wake(),
+  })
+  return {
+    get hasPartitions(): boolean {
+      return stealing !== null
+    },
+    untilEmpty: {
+      begin: () => assignment.refresh(),
+      end: () => warnOfBlockedPartitions(Object.keys(assignment.next()?.all ?? {}), env),
+    },
+    onStarted(): void {
+      // Other workers refresh after their first heartbeat, which reuses the same connection.
+      if (assignment.isMember) void assignment.refresh()
+    },
+    onLeaving(): void {
+      // The heartbeat prompts other workers to reassign this worker's partitions.
+      if (assignment.isMember) host.heartbeatNow()
+    },
+    // A worker that is not claiming must not offer to own partitions, because they would stall.
+    heartbeatFields: () => assignment.heartbeatFields(host.isClaiming()),
+    memberFields: () => assignment.memberFields(),
+    onHeartbeat: () => assignment.onHeartbeat(),
+    onHint(): void {
+      if (assignment.isMember) assignment.refreshSoon()
+    },
+  }
+}
