@@ -186,7 +186,6 @@ test('finds, shows, messages and deletes entities with hostile keys on accessibl
   const browser = await launchChromium()
   onTestFinished(() => browser.close())
   const page = await browser.newPage({ reducedMotion: 'reduce' })
-  page.setDefaultTimeout(10_000)
   const errors: Error[] = []
   page.on('pageerror', (error) => errors.push(error))
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click()

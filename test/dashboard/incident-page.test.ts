@@ -58,7 +58,6 @@ afterAll(async () => {
 beforeEach(async () => {
   base = await serve(hf.dashboard())
   page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true })
-  page.setDefaultTimeout(10_000)
 })
 
 afterEach(() => page.close())

@@ -72,7 +72,6 @@ let alarms: string[]
 
 beforeEach(async () => {
   context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
-  context.setDefaultTimeout(10_000)
   page = await context.newPage()
   alarms = []
   watchRequests(context, base, (text) => alarms.push(text))
@@ -93,11 +92,16 @@ afterEach(async () => {
 
 const rows = (): Promise<string[]> => page.locator('tbody .row-link').allInnerTexts()
 
+/** A screen registers its shortcuts after it is painted, and ignores earlier keys. */
+const afterPaint = () => page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))')
+
 test('a dead letter can be found, inspected and replayed with the keyboard alone', async () => {
   isDown = false
   await page.goto(base)
   await page.locator('nav.side').waitFor()
-  for (const key of ['g', 'd']) await page.keyboard.press(key)
+  await afterPaint()
+  // The keys of a sequence must be at most 1.5 s apart, so the second does not wait for the page to handle the first.
+  await Promise.all(['g', 'd'].map((key) => page.keyboard.press(key)))
   await page.getByRole('heading', { name: 'Dead letters' }).waitFor()
   await page.getByText('cannot reach').first().waitFor()
   const wanted = page.locator('.row-link:focus-visible', { hasText: 'cannot reach' })
@@ -110,6 +114,7 @@ test('a dead letter can be found, inspected and replayed with the keyboard alone
   await page.keyboard.press('Enter')
   await page.getByText('Dead-lettered with').waitFor()
   const source = new URL(page.url()).pathname
+  await afterPaint()
   await page.keyboard.press('r')
   await page.waitForURL((url) => url.pathname !== source)
   await page.locator('h1 .state.is-completed').waitFor()
@@ -303,7 +308,6 @@ async function openOwnStore() {
   onTestFinished(() => own.close())
   await context.close()
   context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
-  context.setDefaultTimeout(10_000)
   page = await context.newPage()
   page.on('pageerror', (error) => alarms.push(error.message))
   return { own, url: await serve(own.dashboard()) }

@@ -13,7 +13,7 @@ import {
 import { toNodeHandler } from 'holdfast/node'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
-import { launchChromium } from '../support/chromium.ts'
+import { countStalePolls, dropTimersAbove, launchChromium } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
 import { createServer } from '../support/http-server.mjs'
 import { silent } from '../support/silent.ts'
@@ -52,7 +52,6 @@ afterAll(async () => {
 
 beforeEach(async () => {
   page = await browser.newPage({ viewport: { width: 1280, height: 600 } })
-  page.setDefaultTimeout(10_000)
 })
 
 afterEach(() => page.close())
@@ -174,18 +173,22 @@ test('shows logs and progress within 2 s, and stops following when the user scro
   const { id } = await hf.enqueue(talk, null)
   const ctx = await started.passed
   const writeLog = (line: string) => ctx.log.info(line)
+  await dropTimersAbove(page, 1_000)
   await page.goto(`${base}/jobs/${id}`)
   await page.getByRole('tab', { name: 'Log' }).click()
   const log = page.getByRole('log')
   for (let line = 1; line <= 60; line += 1) writeLog(`line ${line} of many`)
-  await log.getByText('line 60 of many').waitFor({ timeout: 2_000 })
+  expect(await countStalePolls(page, '/logs', 'line 60 of many')).toBeLessThanOrEqual(2)
+  await log.getByText('line 60 of many').waitFor()
   await ctx.progress(0.4)
-  await page.getByRole('region', { name: 'Progress' }).getByText('40 %').waitFor({ timeout: 2_000 })
+  expect(await countStalePolls(page, id, '"progress":0.4')).toBeLessThanOrEqual(2)
+  await page.getByRole('region', { name: 'Progress' }).getByText('40 %').waitFor()
   const top = () => log.evaluate(({ scrollTop }) => scrollTop)
   expect(await top()).toBeGreaterThan(0)
   await log.evaluate((box) => box.scrollTo({ top: 40 }))
   await page.getByRole('button', { name: 'Follow' }).waitFor()
   writeLog('one more')
-  await log.getByText('one more').waitFor({ state: 'attached', timeout: 2_000 })
+  expect(await countStalePolls(page, '/logs', 'one more')).toBeLessThanOrEqual(2)
+  await log.getByText('one more').waitFor({ state: 'attached' })
   expect(await top()).toBe(40)
 })

@@ -253,7 +253,6 @@ test('goes from a state to an instance, sends an event and follows the chart on 
   // A running invocation would delay the worker's shutdown.
   onTestFinished(async () => (await durableActor(hf, order, 'order-30').delete()).result())
   const page = await browser.newPage({ reducedMotion: 'reduce' })
-  page.setDefaultTimeout(15_000)
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const link = (name: string) => page.getByRole('link', { name, exact: true })
 

@@ -6,13 +6,11 @@ import { toNodeHandler } from 'holdfast/node'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { expectAccessible } from '../support/accessibility.ts'
-import { launchChromium, watchRequests } from '../support/chromium.ts'
+import { countStalePolls, dropTimersAbove, launchChromium, watchRequests } from '../support/chromium.ts'
 import { eventually, gate } from '../support/event.ts'
 import { createServer } from '../support/http-server.mjs'
 import { silent } from '../support/silent.ts'
 
-/** Shorter than the test timeout, so that a failure names the step that hung. */
-const STEP_MS = 10_000
 const SCREENS = ['/', '/queues', '/queues/mail', '/workers', '/schedules', '/topics', '/streams'] as const
 
 const send = defineJob<{ to: string }>('mail.send', { queue: 'mail', retry: retry.none() })
@@ -64,7 +62,6 @@ let complaints: string[] = []
 
 async function open(options: BrowserContextOptions = {}): Promise<Page> {
   context = await browser.newContext(options)
-  context.setDefaultTimeout(STEP_MS)
   watchRequests(context, base, (text) => complaints.push(text))
   const page = await context.newPage()
   page.on('pageerror', (error) => complaints.push(error.message))
@@ -93,12 +90,13 @@ describe('the overview', () => {
   test('shows a paused queue with the user and reason within 6 s, and can resume it', async () => {
     await hf.resume('mail')
     const page = await open()
+    await dropTimersAbove(page, 2_000)
     await page.goto(base)
     const row = page.getByRole('listitem').filter({ hasText: 'the provider is unavailable' })
     await page.locator('main h1').waitFor()
     await hf.pause('mail', { by: 'bob', reason: 'the provider is unavailable' })
     const waiting = await hf.enqueue(send, { to: 'ada' })
-    await row.waitFor({ timeout: 6_000 })
+    expect(await countStalePolls(page, '/overview', 'the provider is unavailable')).toBeLessThanOrEqual(3)
     expect(await row.innerText()).toMatch(/mail[\s\S]*bob/)
     await row.getByRole('button', { name: 'Resume' }).click()
     await waiting.result()

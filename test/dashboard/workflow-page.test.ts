@@ -25,7 +25,6 @@ afterAll(() => browser?.close())
 beforeEach(async () => {
   hf = await connect('memory:', { logger: silent })
   page = await browser.newPage()
-  page.setDefaultTimeout(10_000)
 })
 afterEach(async () => {
   await page.close()
