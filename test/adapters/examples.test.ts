@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, expect, it } from 'vitest'
 import { startNode, temporaryFolder } from '../support/cli.ts'
-import { eventually } from '../support/event.ts'
+import { retryUntil } from '../support/event.ts'
 import { requirePosix } from '../support/platform.ts'
 import { freePort } from '../support/servers/free-port.ts'
 
@@ -44,7 +44,7 @@ it.each(examples)('the %s example serves the dashboard', async (name, code) => {
   const run = startNode([file], { cwd: folder })
   try {
     const url = `http://127.0.0.1:${port}/${name === 'node:http' ? '' : 'jobs'}`
-    const response = await eventually(() => fetch(url).catch(() => null), `an answer of ${file}`)
+    const response = await retryUntil(() => fetch(url), `an answer of ${file}`)
     expect(response.status).toBe(200)
     expect(await response.text()).toContain(`<base href="${name === 'node:http' ? '/' : '/jobs/'}">`)
   } finally {

@@ -17,6 +17,7 @@ import { eventually, within } from '../support/event.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
+import { startStopwatch } from '../support/stopwatch.ts'
 import { storeOptions } from '../support/store-options.ts'
 
 // Guarantees: W9.
@@ -25,9 +26,9 @@ const task = defineJob<number, number>('task')
 
 const healthThat = (hf: Holdfast, is: (health: Health) => boolean, what: string): Promise<Health> =>
   eventually(async () => {
-    const startedAt = performance.now()
+    const elapsedMs = startStopwatch()
     const health = await hf.health()
-    expect(performance.now() - startedAt).toBeLessThan(2_500)
+    expect(elapsedMs()).toBeLessThan(2_500)
     return is(health) && health
   }, what)
 

@@ -14,6 +14,7 @@ import { retryUntil } from '../support/event.ts'
 import { seed } from '../support/seeds.ts'
 import { FaultProxy } from '../support/servers/proxy.ts'
 import { ServerFolder } from '../support/servers/server-process.ts'
+import { startStopwatch } from '../support/stopwatch.ts'
 import { TEST_TIMEOUT_MS } from '../support/wait.ts'
 import { type Member, producer, workerMember } from './crew.ts'
 import type { Outage } from './faults.ts'
@@ -88,9 +89,9 @@ async function suffer(outage: Outage, { hf, tail, workers, random }: Scene): Pro
   const lasts = setTimeout(lastsMs)
   await outage.begin()
   if (outage.isTotal) {
-    const before = performance.now()
+    const elapsedMs = startStopwatch()
     const { ok, problems } = await hf.health()
-    expect(performance.now() - before, `health() during ${outage.name}`).toBeLessThan(HEALTH_MS)
+    expect(elapsedMs(), `health() during ${outage.name}`).toBeLessThan(HEALTH_MS)
     expect(ok, `health() during ${outage.name}`).toBe(false)
     expect(problems[0], `health() during ${outage.name}`).toMatch(CAUSE)
   } else {

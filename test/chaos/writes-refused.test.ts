@@ -154,6 +154,9 @@ it('PostgreSQL: names a read-only server, and stays ready while the job table is
   const setReadOnly = async (value: string): Promise<void> => {
     await admin.query(`ALTER SYSTEM SET default_transaction_read_only = ${value}`)
     await admin.query('SELECT pg_reload_conf()')
+    // The function only signals the postmaster, which passes the signal on to the connections.
+    const text = "SELECT current_setting('default_transaction_read_only') AS value"
+    await eventually(async () => (await admin.query(text)).rows[0].value === value, 'the reload')
   }
   await setReadOnly('on')
   expect((await healthNaming(hf, /^writes_refused: .*default_transaction_read_only/)).ok).toBe(true)

@@ -8,6 +8,7 @@ import { type CliProcess, startNode, temporaryFolder } from '../support/cli.ts'
 import { installExamples } from '../support/examples.ts'
 import { expectEventually } from '../support/expect-eventually.ts'
 import { freePort } from '../support/servers/free-port.ts'
+import { RECOVERY_MS } from '../support/wait.ts'
 
 /** Records each call. Pauses the tool, or an answer after three tokens, while the matching file exists. */
 const PAUSABLE_MOCKS = `
@@ -94,7 +95,8 @@ async function expectFinalTranscript(...lines: string[]): Promise<void> {
 }
 
 const button = (name: string) => page.getByRole('button', { name })
-const poll = <T>(read: () => T | Promise<T>) => expectEventually(read)
+/** The page stands still while a worker restarts and its lease expires. */
+const poll = <T>(read: () => T | Promise<T>) => expectEventually(read, { idleMs: RECOVERY_MS })
 const readCalls = () => readFileSync(join(project, 'calls'), 'utf8').trim().split('\n')
 const killWorker = () => process.kill(Number(readFileSync(join(project, 'worker.pid'), 'utf8')), 'SIGKILL')
 

@@ -83,7 +83,7 @@ it('warns on a terminal before a resume gets new keys, unless a flag decides', a
   expect(await resumeOnTerminal()).toMatch(/new idempotency keys.*starting in 8 s.*--reuse-keys/s)
   for (const flag of ['--reuse-keys', '--new-keys']) expect(await resumeOnTerminal(flag)).not.toContain('starting in')
   expect(await holdfast('replay', id, '--resume', '--reuse-keys', '--new-keys')).toMatchObject({ code: 2 })
-}, 30_000)
+})
 
 it('warns when a replay skips steps after a failure hook, and advises against it', async () => {
   const id = await runFailedTrip(hf)

@@ -4,6 +4,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import Database from 'better-sqlite3'
 import { connect, type Holdfast } from 'holdfast'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { type CliProcess, startCli, temporaryFolder } from '../support/cli.ts'
@@ -274,14 +275,23 @@ it('a job that crashes the whole process is dead-lettered after three crashes, a
   const { hf, work, job } = await stage('poison')
   const poison = await job('thread', 'crash')
   const good = await Promise.all(Array.from({ length: 20 }, () => job('inline', 'end')))
+  // A reaper excuses a short lease after a brief stall. So the lease is long, and each death is moved into the past.
+  const expireLeases = () =>
+    new Database(join(folder, 'poison.db'))
+      .exec("UPDATE holdfast_job SET lease_expires_at = lease_expires_at - 60000 WHERE state = 'running'")
+      .exec('UPDATE holdfast_worker SET heartbeat_at = heartbeat_at - 60000')
+      .exec('UPDATE holdfast_member SET expires_at = expires_at - 60000')
+      .exec('UPDATE holdfast_task_lock SET expires_at = expires_at - 60000')
+      .close()
   let deaths = 0
   let isOver = false
   // Acts as a supervisor that restarts the worker whenever it dies.
   const supervised = (async () => {
     while (!isOver) {
-      const run = work({ lease: 300, reap: 50, poll: 20, prefetch: 0 })
+      const run = work({ lease: 60_000, reap: 50, poll: 20, prefetch: 0 })
       const { code } = await run.ended
       if (code !== 0) deaths += 1
+      expireLeases()
     }
   })()
   const isDead = async () => (await hf.get(poison.id))?.state === 'dlq'

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { eventually } from '../support/event.ts'
 import { expectEventually } from '../support/expect-eventually.ts'
 import { removeFolder, requirePosix } from '../support/platform.ts'
 import { freePort } from '../support/servers/free-port.ts'
@@ -128,8 +129,11 @@ test('autoscaling: a client without a worker exports the series of the KEDA quer
   async function scrape(): Promise<number[][]> {
     const exporter = await connect(url)
     onTestFinished(() => exporter.close())
-    await expectEventually(() => exporter.metrics()).toContain('\nholdfast_workers{')
-    const metrics = await exporter.metrics()
+    // Any scrape omits the store's series if the store is slow to answer.
+    const metrics = await eventually(async () => {
+      const text = await exporter.metrics()
+      return text.includes('\nholdfast_workers{') && text
+    }, 'the series of the store')
     return selectors.map((selector) => selectValues(metrics, selector))
   }
   // The query falls back to its second selector while the queue has no series.

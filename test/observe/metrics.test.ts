@@ -300,8 +300,9 @@ it.each([
   const url = await eventually(() => new RegExp(`http://${host}:\\d+/metrics`).exec(printed)?.[0], 'the address')
   const text = await eventually(async () => {
     const answer = await (await fetch(url)).text()
-    return valueIn(answer, 'holdfast_slots', { state: 'free' }) ? answer : null
-  }, 'a worker with slots')
+    // A scrape reports the store as down if its thread needs more than 900 ms.
+    return valueIn(answer, 'holdfast_slots', { state: 'free' }) && valueIn(answer, 'holdfast_store_up') ? answer : null
+  }, 'a worker with slots and a store')
   expect(valueIn(text, 'holdfast_store_up', { store: 'sqlite' })).toBe(1)
   run.child.kill('SIGTERM')
   expect(await run.ended).toMatchObject({ code: 0 })

@@ -19,6 +19,7 @@ import { requirePosix } from '../support/platform.ts'
 import { areGone } from '../support/process-tree.ts'
 import { killPid, writtenPid } from '../support/servers/pid-file.ts'
 import { behaviour, failure, handlerUrl, output, recorder, TestPool, task } from '../support/thread-pool.ts'
+import { TOTAL_MS } from '../support/wait.ts'
 
 // Guarantees: F5, F6, F10, F17, W5.
 
@@ -306,7 +307,7 @@ it.each(KINDS)('forwards the output of a handler in a %s up to a limit per attem
     await run({ lines: 1 })
     await actor.stop()`,
   )
-  const { status, stdout, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8', timeout: 20_000 })
+  const { status, stdout, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8', timeout: TOTAL_MS })
   expect(status).toBe(0)
   const lines = (stdout + stderr).split('\n')
   expect(lines.filter((line) => line.includes('output truncated'))).toHaveLength(1)

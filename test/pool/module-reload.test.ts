@@ -35,7 +35,8 @@ function moduleThatFails(name = 'handler') {
     `import { readFileSync, writeFileSync } from 'node:fs'
 const left = Number(readFileSync(${JSON.stringify(count)}, 'utf8'))
 if (left > 0) {
-  writeFileSync(${JSON.stringify(count)}, String(left - 1))
+  // An endless count is not written back, which could undo the test's reset.
+  if (left < Infinity) writeFileSync(${JSON.stringify(count)}, String(left - 1))
   throw new Error('a transient failure')
 }
 export default (input) => {
@@ -70,7 +71,7 @@ it.each(['thread', 'process'] as const)(
     const other = defineJob<string>('other')
     const handlers = [inThread(task, module.url, { isolation: kind }), handle(other, () => {})]
     await hf.worker({ handlers, concurrency: 1, poll: 50 })
-    module.fail(1_000)
+    module.fail(Infinity)
     await hf.enqueue(task, 'dies', { maxAttempts: 1 })
     const { id } = await hf.enqueue(task, 'fine')
     const { problems } = await retryUntil(async () => {
@@ -94,7 +95,7 @@ it('keeps running a job type in one queue while its module for another queue can
   const elsewhere = defineJob<string>(task.type, { queue: 'elsewhere' })
   const handlers = [inThread(task, broken.url), inThread(elsewhere, working.url)]
   await hf.worker({ handlers, concurrency: 1, poll: 50 })
-  broken.fail(1_000)
+  broken.fail(Infinity)
   await hf.enqueue(task, 'dies', { maxAttempts: 1 })
   await hf.enqueue(task, 'fine')
   const isBlocked = async (): Promise<boolean> => (await hf.health()).problems.join().includes('are blocked:')

@@ -151,7 +151,7 @@ describe.each(['thread', 'process'] as const)('the programs of a %s', (isolation
     const worker = new Child('programs.mjs', [isolation, 'detaches', act])
     try {
       const names = ['program', 'setup-helper', 'setup-browser', ...(act === 'blocks' ? [] : ['detached'])]
-      await eventually(() => existsSync(join(folder, 'program')), 'the program starts')
+      await pidOf('program')
       const pids = await Promise.all(names.map(pidOf))
       const earlier = await pidOf('finished-detached')
       await worker.kill()

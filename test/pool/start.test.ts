@@ -16,6 +16,7 @@ import { type IsolationOptions, parseIsolation } from '#dist/src/definitions/iso
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { eventually } from '../support/event.ts'
 import { failure, handlerUrl, output, recorder, TestPool, task } from '../support/thread-pool.ts'
+import { IDLE_MS, TOTAL_MS } from '../support/wait.ts'
 
 let folder: string
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -181,7 +182,7 @@ describe('when no more threads can be created', () => {
       await actor.stop()
       console.log(JSON.stringify({ warnings, outcomes }))`,
     )
-    const child = spawnSync(process.execPath, ['main.mjs'], { cwd: folder, encoding: 'utf8', timeout: 20_000 })
+    const child = spawnSync(process.execPath, ['main.mjs'], { cwd: folder, encoding: 'utf8', timeout: TOTAL_MS })
     expect({ status: child.status, stderr: child.stderr }).toEqual({ status: 0, stderr: '' })
     const { warnings, outcomes } = JSON.parse(child.stdout)
     expect(outcomes.map((outcome: ThreadOutcome) => outcome.kind)).toEqual([
@@ -221,6 +222,8 @@ describe('stop', () => {
     const run = () => actor.run({ module, input: 1, isolation, job }, { log() {} }).outcome
     const outcomes = await Promise.all([run(), run(), run(), run()])
     console.log(outcomes.map((outcome) => outcome.kind).join())
+    // Fails before the pool's default idle timeout could let the process exit.
+    setTimeout(() => process.exit(1), ${IDLE_MS}).unref()
     ${end}`
 
   it.each([
@@ -231,7 +234,7 @@ describe('stop', () => {
   ] as const)('%s lets the process exit with nothing on stderr', (_name, end, options) => {
     const file = join(folder, 'main.mjs')
     writeFileSync(file, script(end, options))
-    const { status, stdout, stderr } = spawnSync(process.execPath, [file], { encoding: 'utf8', timeout: 20_000 })
+    const { status, stdout, stderr } = spawnSync(process.execPath, [file], { encoding: 'utf8', timeout: TOTAL_MS })
     expect({ status, stdout, stderr }).toEqual({
       status: 0,
       stdout: 'succeeded,succeeded,succeeded,succeeded\n',

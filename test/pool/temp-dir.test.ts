@@ -105,7 +105,9 @@ describe('ctx.tempDir()', () => {
   it('works after a cleaner has removed the folders, and names TMPDIR if it cannot', async () => {
     const next = await run((ctx) => ctx.tempDir().then(fs.existsSync))
     expect(await next()).toBe(true)
-    await eventually(() => fs.readdirSync(tmp, { recursive: true }).length <= 2, 'the attempt is cleaned up')
+    // A recursive listing would enter the attempt's folder while the worker removes it.
+    const entries = () => fs.readdirSync(tmp).flatMap((root) => [root, ...fs.readdirSync(join(tmp, root))])
+    await eventually(() => entries().length <= 2, 'the attempt is cleaned up')
     fs.rmSync(tmp, { recursive: true })
     fs.writeFileSync(tmp, '')
     expect((await rejection(next())).message).toContain('Set TMPDIR')

@@ -2,11 +2,15 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
+import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { within } from './event.ts'
 import { requirePosix } from './platform.ts'
 import { OPTIMISE_LESS } from './tuning.ts'
 import { WaitError, type WaitOptions } from './wait.ts'
+
+/** Captured here, so that it works after a test has installed fake timers. */
+const nextTurn = setImmediate
 
 const SCRIPTS = new URL('./children/', import.meta.url)
 
@@ -44,7 +48,11 @@ export class Child {
     stderr.on('data', (text) => this.#errors.push(String(text)))
     this.#process.stdin?.on('error', () => {}) // It may be killed while we write.
     this.exited = new Promise((resolve) => {
-      this.#process.once('exit', () => {
+      this.#process.once('exit', async () => {
+        // The last output can still be in the pipes, and two turns include a poll for it. The event `close` would also
+        // wait for programs that have inherited the pipes.
+        await nextTurn()
+        await nextTurn()
         this.#hasExited = true
         this.#changed()
         resolve()

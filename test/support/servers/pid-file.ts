@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { eventually } from '../event.ts'
+import { RECOVERY_MS } from '../wait.ts'
 
 /** Null as long as the file or its number is missing. */
 export function pidIn(file: string): number | null {
@@ -16,7 +17,9 @@ export function pidIn(file: string): number | null {
   return /^[1-9]\d*\s*$/.test(text) ? Number(text) : null
 }
 
-export const writtenPid = (file: string): Promise<number> => eventually(() => pidIn(file), `a pid in ${file}`)
+/** A worker and its handler process may both have to start first, and neither shows progress. */
+export const writtenPid = (file: string): Promise<number> =>
+  eventually(() => pidIn(file), `a pid in ${file}`, { idleMs: RECOVERY_MS })
 
 export function killPid(pid: number): void {
   try {
