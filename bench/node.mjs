@@ -9,9 +9,10 @@ import { installPeers } from './setup.mjs'
 const NEWER = fileURLToPath(new URL('./node_modules/node/bin/node', import.meta.url))
 const NEEDED_MAJOR = 22
 
-/** `everyday` uses the same Node on both servers. SQLite's native driver is built for the installed Node only. */
+/** Everyday jobs use the same Node on both servers. SQLite's native driver is built for the installed Node only. */
 export function needsNewerNode({ store, scenario, peer = '' }) {
-  const isNeeded = scenario === 'everyday' ? store in SERVERS : peer.startsWith('graphile-worker')
+  const hasEverydayJobs = scenario === 'everyday' || scenario === 'cold-producer'
+  const isNeeded = hasEverydayJobs ? store in SERVERS : peer.startsWith('graphile-worker')
   return isNeeded && Number(process.versions.node.split('.')[0]) < NEEDED_MAJOR
 }
 

@@ -9,9 +9,9 @@ const EVERYWHERE = ['everyday', ...BASIC, 'threads-noop', 'steps', 'signal', 'fa
 
 export const STORES = {
   memory: EVERYWHERE,
-  sqlite: [...EVERYWHERE, 'compute', 'transactional'],
-  redis: [...EVERYWHERE, 'compute', 'scale', 'fleet'],
-  postgres: [...EVERYWHERE, 'compute', 'scale', 'fleet', 'transactional', 'sustained', 'held-xmin'],
+  sqlite: [...EVERYWHERE, 'cold-producer', 'compute', 'transactional'],
+  redis: [...EVERYWHERE, 'cold-producer', 'compute', 'scale', 'fleet'],
+  postgres: [...EVERYWHERE, 'cold-producer', 'compute', 'scale', 'fleet', 'transactional', 'sustained', 'held-xmin'],
 }
 
 /** The scenarios of each peer, by store. A peer is tuned unless its name ends in -defaults. */
@@ -20,7 +20,7 @@ export const PEERS = {
   sqlite: { bare: ['transactional'], piscina: ['compute'] },
   redis: {
     bullmq: ['everyday', ...BASIC, 'threads-noop', 'compute'],
-    'bullmq-defaults': ['everyday', 'compute', 'fleet'],
+    'bullmq-defaults': ['everyday', 'cold-producer', 'compute', 'fleet'],
     'bee-queue': BASIC,
     piscina: ['compute'],
   },
@@ -29,15 +29,16 @@ export const PEERS = {
     piscina: ['compute'],
     'bullmq-defaults': ['everyday', 'fleet'],
     'graphile-worker': ['everyday', ...BASIC],
-    'graphile-worker-defaults': ['everyday', ...BASIC],
+    'graphile-worker-defaults': ['everyday', 'cold-producer', ...BASIC],
     'pg-boss': ['everyday'],
     'pg-boss-defaults': ['everyday'],
     dbos: ['steps', 'signal'],
   },
 }
 
-const MODES = ['backlog', 'steady', 'idle']
-const FLEET_NUMBERS = ['workers', 'queues', 'partitions', 'rtt']
+const SERVER_MODES = ['life', 'separate']
+const MODES = ['backlog', 'steady', 'idle', ...SERVER_MODES]
+const FLEET_NUMBERS = ['workers', 'queues', 'partitions']
 const ISOLATIONS = ['thread', 'process']
 
 export const loadScenario = (name) => import(`./scenario/${name}.mjs`)
@@ -56,6 +57,7 @@ const OPTIONS = {
   mode: { type: 'string' },
   isolation: { type: 'string' },
   needs: { type: 'boolean' },
+  warmup: { type: 'string' },
   quiet: { type: 'boolean' },
   concurrency: { type: 'string' },
   jobs: { type: 'string' },
@@ -92,7 +94,10 @@ export function usage(problem) {
 
 const among = (names) => names.join(', ')
 
-function checkServer({ store, scenario, fsync, url, cluster }) {
+function checkServer({ store, scenario, fsync, url, cluster, rtt }) {
+  if (rtt !== undefined && (!(store in SERVERS) || !['latency', 'fleet'].includes(scenario) || url !== undefined)) {
+    usage('--rtt needs --store redis or postgres and --scenario latency or fleet, without --url')
+  }
   if (cluster && (store !== 'redis' || !['scale', 'fleet'].includes(scenario) || url !== undefined)) {
     usage('--cluster needs --store redis and --scenario scale or fleet, without --url')
   }
@@ -114,16 +119,19 @@ export function parse(options, args) {
   }
 }
 
-function checkEveryday({ scenario, mode, quiet, keep }) {
+function checkEveryday({ store, scenario, mode, quiet, keep }) {
+  if (['everyday', 'cold-producer'].includes(scenario) && keep !== undefined)
+    usage(`${scenario} uses the default retention, so it does not accept --keep`)
   if (scenario !== 'everyday') {
     if ((mode ?? quiet) !== undefined) usage('--mode and --quiet need --scenario everyday')
     return
   }
   if (mode !== undefined && !MODES.includes(mode)) usage(`--mode must be one of ${among(MODES)}`)
-  if (keep !== undefined) usage('everyday uses the default retention, so it does not accept --keep')
+  if (SERVER_MODES.includes(mode) && !(store in SERVERS)) usage(`--mode ${mode} needs --store redis or postgres`)
 }
 
-function checkCompute({ scenario, isolation, needs, keep }) {
+function checkCompute({ scenario, isolation, needs, warmup, keep }) {
+  if (warmup !== undefined && scenario !== 'compute') usage('--warmup needs --scenario compute')
   if (needs && scenario !== 'compute') usage('--needs needs --scenario compute')
   if (scenario === 'compute' && keep !== undefined)
     usage('compute uses the default retention, so it does not accept --keep')
@@ -205,6 +213,7 @@ export function runOptions(values, { defaults }, peer) {
     everyday: { mode, quiet },
     compute: { isolation, ...(values.needs && { needs: true }) },
     fleet: { workloads },
+    'cold-producer': {},
   }[values.scenario]
   const payloadBytes = Number(values.payload ?? defaults.payloadBytes ?? 100)
   const concurrency = Number(values.concurrency ?? defaults.concurrency)
@@ -217,7 +226,7 @@ export function runOptions(values, { defaults }, peer) {
     ...jobsOf(values, defaults, { concurrency, payloadBytes, peer }),
     ...(ofScenario ?? { keepCompleted: keep === '0' ? 0 : keep }),
   }
-  for (const name of ['steps', 'processes', 'minutes', 'seconds', 'rate', 'dead', ...FLEET_NUMBERS]) {
+  for (const name of ['steps', 'processes', 'minutes', 'seconds', 'rate', 'dead', 'rtt', 'warmup', ...FLEET_NUMBERS]) {
     const wanted = values[name] ?? defaults[name]
     if (wanted !== undefined) options[name] = Number(wanted)
   }
@@ -228,6 +237,7 @@ export function runOptions(values, { defaults }, peer) {
     if (!Number.isInteger(value) || value < 1)
       usage(`--${name === 'payloadBytes' ? 'payload' : name} must be a whole number above 0`)
   }
-  if (mode !== 'backlog') options.jobs = mode === 'steady' ? options.rate * options.seconds : 0
+  if (mode === 'steady' || mode === 'separate') options.jobs = options.rate * options.seconds
+  if (mode === 'idle') options.jobs = 0
   return { options, runs, rounds: roundsOf(values) }
 }

@@ -55,13 +55,25 @@ test('the README names a peer that wins a row, even if that row is not a headlin
   expect(readme(2)).not.toContain('tuned DBOS')
 })
 
+test.each([
+  ['redis/cold-producer', 'Everyday jobs', 'startup time'],
+  ['redis/everyday/low-rate', 'Everyday jobs', 'CPU time at low rates'],
+  ['redis/everyday/life', 'Everyday jobs', 'CPU time in a backlog'],
+  ['redis/latency/network', 'Empty handlers', 'latency'],
+])('the row %s is listed under "%s", and the README calls it "%s"', (id, table, subject) => {
+  const report = { ours: { median: 2 }, peer: { name: 'bullmq', median: 1 }, ratio: 0.5, machine: {}, node: 'v24' }
+  const files = filesOf({ [id]: { report } }, root)
+  expect(files['docs/performance.md']).toContain(`| ${table} | Holdfast |`)
+  expect(files['README.md']).toContain(`beat Holdfast on ${subject}.`)
+})
+
 test.each([3_000, 30_000])('an everyday input of %i bytes is within a twentieth of that size', (bytes) => {
   expect(JSON.stringify(orderOf(bytes)).length / bytes).toBeCloseTo(1, 1)
 })
 
 test('compute jobs run in processes, paired with bare piscina', () => {
   const args = '--scenario compute --store sqlite --isolation process --peer piscina --concurrency 2 --jobs 8 --runs 1'
-  const { status, stdout, stderr } = runBench(...args.split(' '))
+  const { status, stdout, stderr } = runBench(...args.split(' '), '--warmup', '2')
   expect(status, stderr).toBe(0)
   expect(JSON.parse(stdout)).toMatchObject({
     isolation: 'process',

@@ -74,7 +74,8 @@ function conditions(reports) {
 const SUBJECTS = [
   [/latency|p50|signal/, 'latency'],
   [/everyday\/idle/, 'memory'],
-  [/steady/, 'CPU time at low rates'],
+  [/cold-producer/, 'startup time'],
+  [/steady|low-rate/, 'CPU time at low rates'],
   [/everyday/, 'CPU time in a backlog'],
   [/compute\/small/, 'small compute jobs'],
   [/compute/, 'large compute jobs'],
@@ -120,7 +121,7 @@ function between(file, blocks) {
 export function filesOf(stored, root) {
   const rows = PLAN.filter(({ id }) => id in stored).map((row) => ({ ...row, ...stored[row.id] }))
   const lines = rows.flatMap(linesOf)
-  const everyday = lines.filter(({ scenario }) => scenario === 'everyday')
+  const everyday = lines.filter(({ scenario }) => scenario === 'everyday' || scenario === 'cold-producer')
   const compute = lines.filter(({ scenario }) => scenario === 'compute')
   const fleet = lines.filter(({ scenario }) => scenario === 'fleet')
   const others = lines.filter((line) => ![...everyday, ...compute, ...fleet].includes(line))

@@ -12,6 +12,13 @@ const QUIET = 'backlog without progress and log'
 const STEADY = '100 jobs a second'
 const EMPTY = 'empty jobs, deleted at once'
 const LATENCY = 'latency from another process'
+const LIFE = 'backlog of 5,000, from enqueue to ack'
+const LOW_RATE = '5 jobs a second from another process'
+const COLD = 'cold producer, until its first enqueue'
+const NETWORK_LATENCY = `${LATENCY}, 20 ms away`
+
+const FIVE_A_SECOND = '--mode separate --rate 5 --seconds 10'
+const NETWORK = '--rtt 20 --jobs 20 --cold'
 
 const LARGE = '--payload 800000'
 const PROCESSES = '--isolation process'
@@ -32,14 +39,20 @@ export const PLAN = [
   row('sqlite/compute/small', '4 kB, threads', `--jobs 500 ${PISCINA}`),
   row('sqlite/compute/large', '800 kB, threads', `${LARGE} --jobs 200 ${PISCINA}`),
   row('redis/everyday/backlog', 'backlog', BULLMQ),
+  row('redis/everyday/life', LIFE, `--mode life --jobs 5000 ${BULLMQ}`),
   row('redis/everyday/steady', STEADY, `--mode steady --seconds 10 ${BULLMQ}`, `latency at ${STEADY}`),
+  row('redis/everyday/low-rate', LOW_RATE, `${FIVE_A_SECOND} ${BULLMQ}`),
+  row('redis/cold-producer', COLD, BULLMQ),
   row('redis/everyday/idle', 'memory of an idle worker', `--mode idle --seconds 10 ${BULLMQ}`),
   row('postgres/everyday/defaults', 'backlog of 5,000', '--jobs 5000 --peer graphile-worker-defaults'),
   row('postgres/everyday/bullmq', 'backlog of 5,000', `--jobs 5000 ${BULLMQ}`),
   row('postgres/everyday/backlog', 'backlog', GRAPHILE),
   row('postgres/everyday/quiet', QUIET, `--quiet ${GRAPHILE}`),
   row('postgres/everyday/pg-boss', QUIET, '--quiet --peer pg-boss'),
+  row('postgres/everyday/life', LIFE, `--mode life --jobs 5000 ${GRAPHILE}`),
   row('postgres/everyday/steady', STEADY, `--mode steady --seconds 10 ${GRAPHILE}`),
+  row('postgres/everyday/low-rate', LOW_RATE, `${FIVE_A_SECOND} ${GRAPHILE}`),
+  row('postgres/cold-producer', COLD, '--peer graphile-worker-defaults'),
   row('sqlite/everyday/backlog', 'backlog of 5,000', '--jobs 5000'),
   row('redis/fleet/network', '20 queues, 20 ms away', `--rtt 20 ${ONE_BUSY_QUEUE}`),
   row('redis/fleet/cluster', '20 queues, Cluster 2 ms away', `--cluster --rtt 2 ${ONE_BUSY_QUEUE}`),
@@ -52,6 +65,8 @@ export const PLAN = [
   row('redis/enqueue-one', 'enqueue, awaiting each call', '--jobs 5000 --peer bullmq'),
   row('redis/latency', LATENCY, '--jobs 150 --peer bee-queue'),
   row('postgres/latency', LATENCY, `--jobs 100 ${GRAPHILE}`),
+  row('redis/latency/network', NETWORK_LATENCY, `${NETWORK} --peer bullmq`),
+  row('postgres/latency/network', NETWORK_LATENCY, `${NETWORK} ${GRAPHILE}`),
   row('postgres/steps', 'workflow steps, 100 jobs at once', '--steps 15 --peer dbos'),
   row('postgres/signal', 'signal to a waiting workflow', '--jobs 50 --peer dbos'),
 ]

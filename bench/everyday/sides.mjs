@@ -5,9 +5,9 @@
 const QUEUE = 'orders'
 const LOG_LINE = 'checked'
 
-async function holdfast({ url, concurrency }) {
+async function holdfast({ scenario, url, concurrency }) {
   // No side prints to the console. The job's log line is still stored.
-  process.env.HOLDFAST_LOG = 'silent'
+  if (scenario === 'everyday') process.env.HOLDFAST_LOG = 'silent'
   const { connect, defineJob, handle } = await import('../holdfast.mjs')
   const hf = await connect(url)
   const job = defineJob(QUEUE)
@@ -20,6 +20,7 @@ async function holdfast({ url, concurrency }) {
     addMany: (inputs) => hf.enqueueMany(inputs.map((input) => ({ job, input }))),
     start: (handler) =>
       hf.worker({ concurrency, handlers: [handle(job, (input, ctx) => handler(input, reporter(ctx)))] }),
+    waiting: async () => (await hf.stats()).counts.queued,
     completed: async () => (await hf.stats()).counts.completed,
     close: () => hf.close(),
   }
@@ -39,6 +40,7 @@ async function bullmq({ store, url, concurrency }, createClient) {
       const processor = (job) => handler(job.data, () => Promise.all([job.log(LOG_LINE), job.updateProgress(50)]))
       return new Worker(QUEUE, processor, { connection: connect(), concurrency }, backend).waitUntilReady()
     },
+    waiting: () => queue.getWaitingCount(),
     completed: () => queue.getCompletedCount(),
     async close() {
       await queue.close()
@@ -98,7 +100,7 @@ function tunedPgBoss({ mode, concurrency }) {
     return results
   }
   return {
-    notify: mode !== 'backlog',
+    notify: mode !== 'backlog' && mode !== 'life',
     work: (boss, handler) => boss.work(QUEUE, settings, (jobs) => runBatch(jobs, handler)),
   }
 }

@@ -1,12 +1,12 @@
 // The measured process of the `everyday` scenario. Its parent calls the commands at the end of this file.
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { machineTime } from '../machine-time.mjs'
 import { quantile } from '../summary.mjs'
-import { fill, orderOf, orders } from './input.mjs'
+import { enqueueAtRate, fill, orderOf, orders, WARM_UP_JOBS } from './input.mjs'
 import { SIDES } from './sides.mjs'
 
 const HANDLER_MS = 5
-const WARM_UP_JOBS = 300
 const REST_MS = 1_000
 const STALL_MS = 60_000
 const MB = 2 ** 20
@@ -21,7 +21,7 @@ let handled = 0
 let onAllHandled = () => {}
 
 async function handler({ items, sentAt }, report) {
-  if (sentAt !== undefined) latencies.push(performance.now() - sentAt)
+  if (sentAt !== undefined) latencies.push(machineTime() - sentAt)
   await sleep(HANDLER_MS)
   if (!quiet) await report?.()
   handled += 1
@@ -41,7 +41,7 @@ async function handleAll(count, start) {
       seen = handled
     }, STALL_MS)
   })
-  await Promise.all([all, start()])
+  await Promise.all([all, start?.()])
   clearInterval(watchdog)
 }
 
@@ -51,18 +51,6 @@ async function warmUp() {
     for (let index = 0; index < WARM_UP_JOBS; index += 1) await queue.add(orderOf(payloadBytes))
   })
   await sleep(REST_MS)
-}
-
-/** Does not wait for one enqueue before the next, so a slow store cannot lower the rate. */
-async function produce(inputs) {
-  const startedAt = performance.now()
-  const calls = []
-  for (const [index, { items }] of inputs.entries()) {
-    const wait = startedAt + (index * 1_000) / rate - performance.now()
-    if (wait > 0) await sleep(wait)
-    calls.push(queue.add({ items, sentAt: performance.now() }))
-  }
-  await Promise.all(calls)
 }
 
 /** Each mode prepares a run, and returns the part to measure. */
@@ -75,7 +63,12 @@ const MODES = {
   async steady() {
     await warmUp()
     const inputs = orders(jobs, payloadBytes)
-    return () => handleAll(jobs, () => produce(inputs))
+    return () => handleAll(jobs, () => enqueueAtRate(queue, inputs, rate))
+  },
+  life: () => MODES.backlog(),
+  async separate() {
+    await queue.start(handler)
+    return () => handleAll(jobs)
   },
   async idle() {
     await warmUp()
@@ -96,6 +89,13 @@ const commands = {
     measuredPart = await MODES[mode]()
     return {}
   },
+  /** Handles the warm-up jobs of a separate producer. */
+  async warmUp() {
+    await handleAll(WARM_UP_JOBS + jobs)
+    await sleep(REST_MS)
+    latencies.length = 0
+    return {}
+  },
   async run() {
     cpuAtStart = process.cpuUsage()
     const startedAt = performance.now()
@@ -104,7 +104,7 @@ const commands = {
   },
   usage() {
     const { user, system } = process.cpuUsage(cpuAtStart)
-    const latency = mode === 'steady' && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }
+    const latency = latencies.length > 0 && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }
     return { cpu: user + system, rss: process.memoryUsage.rss() / MB, peakRss: peakKilobytes() / 1_024, ...latency }
   },
   counts: async () => ({ completed: await queue.completed(enqueued), enqueued, handled }),

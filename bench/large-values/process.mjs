@@ -5,7 +5,7 @@ import { S3Client } from '@aws-sdk/client-s3'
 import { fileBlobs, s3Blobs } from '../../dist/src/blobs/blobs.js'
 import { clientOptions } from '../../scripts/seaweedfs.mjs'
 import { connect, defineJob, handle } from '../holdfast.mjs'
-import { machineTime } from '../scenario/shared.mjs'
+import { machineTime } from '../machine-time.mjs'
 import { BUCKET } from './s3.mjs'
 
 const [url, folder, s3Port] = process.argv.slice(2)

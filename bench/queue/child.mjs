@@ -1,5 +1,6 @@
 // A producer or worker in its own process. It receives commands and reports progress through messages.
-import { inputOf, machineTime } from '../scenario/shared.mjs'
+import { machineTime } from '../machine-time.mjs'
+import { inputOf } from '../scenario/shared.mjs'
 
 const [role, moduleName, json] = process.argv.slice(2)
 const options = JSON.parse(json)

@@ -11,8 +11,8 @@ const logger = new Logger(() => () => {})
 export function graphile(settingsFor) {
   return async ({ url, concurrency }) => {
     const worker = { connectionString: url, logger, ...settingsFor(concurrency) }
+    // This also migrates the database.
     const utils = await makeWorkerUtils({ preset: { worker } })
-    await utils.migrate()
     return {
       add: (input) => utils.addJob('noop', input),
       addMany: (inputs) => utils.addJobs(inputs.map((payload) => ({ identifier: 'noop', payload }))),

@@ -11,9 +11,16 @@ import { perSecond, prove } from './shared.mjs'
 const JOBS_PER_SLOT = 500
 /** Limits the default job count, because Redis holds the whole backlog in memory. */
 const MAX_INPUT_BYTES = 320e6
-const WARM_UP_SHARE = 0.25
+/** Threads start within the first few hundred jobs, but V8 keeps optimizing the worker's code for about this many. */
+const WARM_UP_JOBS = 2_000
+const MAX_WARM_UP_BYTES = 160e6
+/** Keeps a run with few jobs short. */
+const MAX_WARM_UP_PER_JOB = 4
 
 const jobs = (concurrency, bytes) => Math.min(concurrency * JOBS_PER_SLOT, Math.ceil(MAX_INPUT_BYTES / bytes))
+
+const defaultWarmUp = ({ jobs, payloadBytes }) =>
+  Math.min(WARM_UP_JOBS, jobs * MAX_WARM_UP_PER_JOB, Math.ceil(MAX_WARM_UP_BYTES / payloadBytes))
 
 export const unit = { name: 'jobs/s', higherIsBetter: true }
 export const defaults = {
@@ -62,7 +69,7 @@ async function drainStore(options) {
 }
 
 export function run(options, side = 'holdfast') {
-  const backlog = options.jobs + Math.ceil(options.jobs * WARM_UP_SHARE)
+  const backlog = options.jobs + (options.warmup ?? defaultWarmUp(options))
   return (side === 'piscina' ? drain : drainStore)({ ...options, side, backlog })
 }
 

@@ -34,19 +34,21 @@ export const extra = {
   rss: lower('MB of resident memory at the end'),
   peakRss: lower('MB of resident memory at the peak'),
   idleCpu: lower('ms of Node and server CPU/s'),
+  producerCpu: lower('µs of CPU/job in a separate producer'),
   enqueueServerCpu: lower('µs of server CPU/job to fill the queue'),
   waitingBytes: lower('store bytes/job before the run'),
   finishedBytes: lower('store bytes/job after the run'),
 }
 
-function startWorker({ server: _, ...options }) {
-  const child = fork(new URL('../everyday/worker.mjs', import.meta.url), [JSON.stringify(options)])
+/** `role` is 'worker' or 'producer'. */
+function startProcess(role, { server: _, ...options }) {
+  const child = fork(new URL(`../everyday/${role}.mjs`, import.meta.url), [JSON.stringify(options)])
   const exited = once(child, 'exit').then(() => [null])
   return {
     async call(command) {
       child.send(command)
       const [reply] = await Promise.race([once(child, 'message'), exited])
-      if (reply === null) throw new Error(`everyday: the ${options.side} worker exited during '${command}'`)
+      if (reply === null) throw new Error(`everyday: the ${options.side} ${role} exited during '${command}'`)
       return reply
     },
     stop() {
@@ -57,29 +59,56 @@ function startWorker({ server: _, ...options }) {
 }
 
 /** Fails unless every handler ran once and the store has recorded every job as completed. */
-async function measureWorker(worker, { server, mode, jobs }) {
+async function measureWorker(worker, { server, mode, jobs }, producer) {
   await worker.call('prepare')
+  if (producer !== undefined) await Promise.all([worker.call('warmUp'), producer.call('warmUp')])
   const serverCosts = await server?.watch()
-  const { elapsed } = await worker.call('run')
+  const [{ elapsed }] = await Promise.all([worker.call('run'), producer?.call('run')])
   // The last acknowledgements are part of the cost. Counting the jobs is not, so it comes after reading the CPU time.
   for (let waits = 1; ; waits += 1) {
     await sleep(ACK_WAIT_MS)
     const { cpu, ...usage } = await worker.call('usage')
     const divisor = mode === 'idle' ? (elapsed + waits * ACK_WAIT_MS) / 1_000 : jobs
     const cost = { nodeCpu: cpu / divisor, ...(await serverCosts?.(divisor)) }
+    if (producer !== undefined) cost.producerCpu = (await producer.call('usage')).cpu / jobs
     const { enqueued, handled, completed } = await worker.call('counts')
     if (completed < enqueued && waits < MAX_ACK_WAITS) continue
     prove('everyday, in the handler', handled, enqueued)
     prove('everyday, in the store', completed, enqueued)
-    const cpuMs = (cost.nodeCpu + (cost.serverCpu ?? 0)) / 1_000
+    const cpuMs = (cost.nodeCpu + (cost.producerCpu ?? 0) + (cost.serverCpu ?? 0)) / 1_000
     if (mode === 'idle') return { value: usage.rss, extra: { idleCpu: cpuMs, ...usage } }
     return { value: cpuMs, extra: { ...cost, throughput: perSecond(jobs, elapsed), ...usage } }
   }
 }
 
-function inNewProcess(options) {
-  const worker = startWorker(options)
-  return measureWorker(worker, options).finally(worker.stop)
+function inNewProcess(options, producer) {
+  const worker = startProcess('worker', options)
+  return measureWorker(worker, options, producer).finally(worker.stop)
+}
+
+async function withProducer(options, use) {
+  const producer = startProcess('producer', options)
+  try {
+    await producer.call('prepare')
+    return await use(producer)
+  } finally {
+    await producer.stop()
+  }
+}
+
+/** Adds the cost of enqueueing a backlog to the cost of draining it. */
+async function wholeLife(options) {
+  const { server, jobs } = options
+  const enqueueCosts = await withProducer(options, async (producer) => {
+    const serverCosts = await server.watch()
+    await producer.call('run')
+    const { cpu } = await producer.call('usage')
+    return { producerCpu: cpu / jobs, enqueueServerCpu: (await serverCosts(jobs)).serverCpu }
+  })
+  await server.analyze?.()
+  const { value, extra } = await inNewProcess(options)
+  const enqueueMs = (enqueueCosts.producerCpu + enqueueCosts.enqueueServerCpu) / 1_000
+  return { value: enqueueMs + value, extra: { ...extra, ...enqueueCosts } }
 }
 
 function storeBytes({ server, folder }) {
@@ -107,7 +136,10 @@ async function drainBacklog(options) {
 export function run(options, side = 'holdfast') {
   const { server, store, mode } = options
   if (server?.pid === null) throw new Error('everyday cannot read the CPU time of a PostgreSQL server given with --url')
-  return (mode === 'backlog' && store !== 'memory' ? drainBacklog : inNewProcess)({ ...options, side })
+  const ofSide = { ...options, side }
+  if (mode === 'life') return wholeLife(ofSide)
+  if (mode === 'separate') return withProducer(ofSide, (producer) => inNewProcess(ofSide, producer))
+  return mode === 'backlog' && store !== 'memory' ? drainBacklog(ofSide) : inNewProcess(ofSide)
 }
 
 export function peerOf(name) {

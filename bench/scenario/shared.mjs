@@ -29,9 +29,6 @@ export function prove(what, done, expected) {
   if (done !== expected) throw new Error(`${what}: ${done} of ${expected} jobs were done`)
 }
 
-/** The time in milliseconds on a monotonic clock that all processes on the machine share. */
-export const machineTime = () => Number(process.hrtime.bigint()) / 1e6
-
 export const perSecond = (count, ms) => (count / ms) * 1_000
 
 /** Runs `body` and returns the cost per job: client and server CPU in microseconds, and other server figures. */
