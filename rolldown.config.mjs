@@ -10,7 +10,10 @@ const { exports, bin } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 
 const compiledPath = (path) => join(compiled, path.replace('./dist/', ''))
 const isPackage = (id) => !id.startsWith('.') && !isAbsolute(id)
-const common = { cwd: compiled, external: isPackage, checks: { bundlerTimings: false } }
+/** This CommonJS module is copied as it is, so that the bundler of an application still finds its `require` calls. */
+export const LIBRARIES = 'src/core/libraries.cjs'
+const isExternal = (id) => isPackage(id) || id === compiledPath(LIBRARIES)
+const common = { cwd: compiled, external: isExternal, checks: { bundlerTimings: false } }
 
 const libraries = Object.values(exports).filter((entry) => entry.require !== undefined)
 const demoHandlers = ['src/cli/demo/digest-file.js', 'src/cli/demo/poison.js']
@@ -19,18 +22,73 @@ const entryPoints = [...libraries.map((entry) => entry.default), exports['./work
 // Tests import internal modules of the published code, so every module is an input. That alone would give each module
 // a chunk of its own, so a dry run asks rolldown which chunks it makes for the real entry points.
 const modules = readdirSync(compiled, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.js'))
+const importsOf = new Map()
 const { output: chunks } = await build({
   ...common,
   input: entryPoints.map(compiledPath),
   treeshake: false,
+  plugins: [{ name: 'import-graph', moduleParsed: ({ id, importedIds }) => void importsOf.set(id, importedIds) }],
   output: { chunkFileNames: '[name].js' },
   write: false,
 })
-const chunkOf = new Map(
-  chunks.flatMap(({ moduleIds, facadeModuleId, fileName }) =>
-    moduleIds.filter((id) => id !== facadeModuleId).map((id) => [id, basename(fileName, '.js')]),
-  ),
-)
+
+/** Returns the modules that these modules load, including themselves. */
+function loadedBy(paths) {
+  const loaded = new Set(paths.map(compiledPath))
+  for (const id of loaded) for (const imported of importsOf.get(id) ?? []) loaded.add(imported)
+  return loaded
+}
+
+// The dry run splits the client into about 90 chunks, and each file costs a millisecond. Its modules are therefore
+// regrouped, and split only for the programs that run without a client.
+const client = loadedBy(['src/index.js'])
+const WITHOUT_CLIENT = Object.entries({
+  entry: ['src/holdfast-worker.js', 'workers/parent-watch.js', 'workers/program-watch.js'],
+  stores: [
+    'workers/lease-keeper.js',
+    'workers/sqlite-store.js',
+    'src/backends/redis/jobs/renewer.js',
+    'src/backends/postgres/jobs/lease/renewer.js',
+  ],
+  handlers: ['workers/handler-worker.js', 'workers/handler-process.js'],
+  definitions: ['src/definitions/job-definition.js', 'src/definitions/handler.js', 'src/client/jobs/enqueue.js'],
+}).map(([name, paths]) => ({ name, loaded: loadedBy(paths) }))
+
+// Handler threads and other entry points use these modules, and should not load the whole client for them.
+const extras = loadedBy([
+  'src/transactions/step-commit.js',
+  'src/definitions/batch-handler.js',
+  'src/entities/handler.js',
+  ...['./ai', './callbacks', './node'].map((name) => exports[name].default),
+])
+// The backends share a dozen tiny modules.
+const redis = loadedBy(['src/backends/redis/backend.js'])
+const postgres = loadedBy(['src/backends/postgres/backend.js'])
+
+/** Returns null for a module that stays in its chunk of the dry run. */
+function regrouped(id) {
+  const users = WITHOUT_CLIENT.filter(({ loaded }) => loaded.has(id)).map(({ name }) => name)
+  if (users.length === 0 && extras.has(id)) users.push('extras')
+  if (client.has(id)) return ['client', ...users].join('-')
+  return redis.has(id) && postgres.has(id) ? ['backends', ...users].join('-') : null
+}
+
+const chunkOf = new Map()
+for (const { moduleIds, facadeModuleId, fileName, isEntry } of chunks)
+  for (const id of moduleIds) {
+    if (id !== facadeModuleId) chunkOf.set(id, regrouped(id) ?? basename(fileName, '.js'))
+    else if (!isEntry) chunkOf.set(id, regrouped(id))
+  }
+
+/** Every thread keeps the text of its modules in memory, and one character outside ASCII doubles the size of a text. */
+const asciiOnly = {
+  name: 'ascii-only',
+  generateBundle(_options, files) {
+    const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+    for (const file of Object.values(files))
+      if (file.fileName.endsWith('.part.js')) file.code = file.code.replace(/[\u0080-\uffff]/g, escaped)
+  },
+}
 
 /** Leads the source maps back to the TypeScript. Generated modules have no source, so they get an empty map. */
 const compilerSourceMaps = {
@@ -49,7 +107,7 @@ const esModules = defineConfig({
   ),
   platform: 'neutral',
   preserveEntrySignatures: 'allow-extension',
-  plugins: [compilerSourceMaps],
+  plugins: [compilerSourceMaps, asciiOnly],
   output: {
     dir: join(root, 'dist'),
     // `MODULE_URL` of src/worker-file.ts must be in this folder, whichever chunk contains it.
@@ -73,6 +131,18 @@ const esModules = defineConfig({
 const INLINED = 'tinyqueue'
 const inlinedLicense = `/*! ${INLINED}\n${readFileSync(join(root, 'node_modules', INLINED, 'LICENSE'), 'utf8')}*/`
 
+/** After `jest.resetModules()`, a later `require` would give the worker its own copies of the client's modules. */
+const eagerWorker = {
+  name: 'eager-worker',
+  transform: {
+    filter: { id: /load-worker\.js$/ },
+    handler(code) {
+      const [call, specifier] = /import\((['"].+?['"])\)/.exec(code)
+      return `import * as workerCode from ${specifier}\n${code.replace(call, 'Promise.resolve(workerCode)')}`
+    },
+  },
+}
+
 /** For loaders that cannot `require` an ES module, such as Jest. `exports` gives all others the ES modules. */
 const commonJsCopy = defineConfig({
   ...common,
@@ -80,6 +150,7 @@ const commonJsCopy = defineConfig({
     libraries.map((entry) => [basename(entry.require.default, '.cjs'), compiledPath(entry.default)]),
   ),
   platform: 'node',
+  plugins: [eagerWorker],
   external: (id) => isPackage(id) && id !== INLINED,
   transform: {
     // Node itself starts threads and processes, so they run the ES modules.

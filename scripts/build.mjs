@@ -42,8 +42,9 @@ writeFileSync(join(compiled, 'src/manifest.js'), `export const VERSION = ${JSON.
 await writePage(root, compiled)
 
 // The configuration reads .compiled/ while it loads.
-const { default: bundles } = await import('../rolldown.config.mjs')
+const { default: bundles, LIBRARIES } = await import('../rolldown.config.mjs')
 await Promise.all(bundles.map((options) => build(options)))
+for (const path of [LIBRARIES, `${LIBRARIES}.map`]) cpSync(join(compiled, path), join(dist, path))
 for (const entry of Object.values(exports).filter((each) => each.require !== undefined))
   await writeCommonJsTypes(join(root, dirname(entry.default)), basename(entry.default, '.js'))
 chmodSync(join(root, bin.holdfast), 0o755)

@@ -14,6 +14,12 @@ export const readText = (path) => readFileSync(path, 'utf8').replaceAll('\r\n', 
 /** A template literal keeps the lines of the text, so that it can be read and searched in the package. */
 const literalOf = (text) => `\`${text.replace(/[\\`]|\$\{/g, '\\$&')}\``
 
+/** A process needs few of the Lua files, and V8 creates the string of a getter on first use. All SQL is indexed. */
+const propertyOf = (path, literal) =>
+  path.endsWith('.lua')
+    ? `get ${JSON.stringify(path)}() { return ${literal} },\n`
+    : `${JSON.stringify(path)}: ${literal},\n`
+
 /** Writes the modules into `dist` from the files under `root`. `overrides` replaces the text of files, by path. */
 export function writeTexts(root, dist, overrides = {}) {
   const read = (file) => (overrides[file] ?? readText(join(root, file))).replace(GUARD_MARKER, '')
@@ -22,7 +28,7 @@ export function writeTexts(root, dist, overrides = {}) {
       .map((path) => path.replaceAll('\\', '/'))
       .filter((path) => ENDING.test(path))
       .sort()
-      .map((path) => `${JSON.stringify(path)}: ${literalOf(read(join(folder, path)))},\n`)
+      .map((path) => propertyOf(path, literalOf(read(join(folder, path)))))
     writeFileSync(join(dist, folder, 'texts.js'), `export const TEXTS = {\n${entries.join('')}}\n`)
   }
 }

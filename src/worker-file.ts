@@ -46,22 +46,32 @@ export function workerFile(): string {
 const REQUIRES_MODULES = process.features.require_module === true && !process.versions.bun && !process.versions.deno
 
 /**
- * Runs a dynamic import, given as an arrow function, without libuv's thread pool. It loads the module with
- * `require` if it can. The specifier is read from the function's source, because a bundler rewrites it. A relative
- * specifier must also be valid from the folder of this file. A CommonJS package has only its default export.
+ * Returns the specifier of a dynamic import, given as an arrow function, or null if `require` cannot load it. The
+ * specifier is read from the function's source, because a bundler rewrites it.
  */
-export async function importWithoutPool<Module>(load: () => Promise<Module>): Promise<Module> {
-  const specifier = /\bimport\(\s*["'`]([^"'`]+)/.exec(String(load))?.[1]
-  if (!REQUIRES_MODULES || specifier === undefined) return load()
+export const requirableSpecifier = (load: () => Promise<unknown>): string | null =>
+  REQUIRES_MODULES ? (/\bimport\(\s*["'`]([^"'`]+)/.exec(String(load))?.[1] ?? null) : null
+
+/**
+ * Loads the module of a dynamic import with `require`, or returns null. A relative specifier must also be valid from
+ * the folder of this file. A CommonJS package has only its default export.
+ */
+export function tryRequire<Module>(load: () => Promise<Module>): Module | null {
+  const specifier = requirableSpecifier(load)
+  if (specifier === null) return null
   try {
     const required: unknown = withLoadLock(workerData?.holdfastLoadLock, () => createRequire(MODULE_URL)(specifier))
     const isCommonJsPackage = !specifier.startsWith('.') && !isModuleNamespaceObject(required)
     return (isCommonJsPackage ? { default: required } : required) as Module
   } catch {
     // The import may still succeed through a custom loader. Otherwise it reports the error.
-    return load()
+    return null
   }
 }
+
+/** Runs a dynamic import, without libuv's thread pool if `tryRequire` can load the module. */
+export const importWithoutPool = async <Module>(load: () => Promise<Module>): Promise<Module> =>
+  tryRequire(load) ?? load()
 
 const REQUIRE_ENTRY = sourceWithLoadLock(`
 const file = process.argv.pop()
@@ -73,12 +83,16 @@ export interface StoreThread {
   terminateIfSafe(): void
 }
 
+/** Loading the driver would grow the young generation, which the lease thread hardly uses afterwards. */
+const LEASE_THREAD_LIMITS = { resourceLimits: { maxYoungGenerationSizeMb: 6 } }
+
 /** Starts a thread of a store, even if libuv's pool is full. */
 export function startStoreThread(role: WorkerRole, data: object, onError: (error: Error) => void): StoreThread {
   const lock = createLoadLock()
   const options = { workerData: { ...data, holdfastLoadLock: lock } }
+  const limits = role === 'lease-keeper' ? LEASE_THREAD_LIMITS : {}
   const worker = REQUIRES_MODULES
-    ? startHelperThread(REQUIRE_ENTRY, { ...options, eval: true, argv: [role, workerFile()] }, onError)
+    ? startHelperThread(REQUIRE_ENTRY, { ...options, ...limits, eval: true, argv: [role, workerFile()] }, onError)
     : startHelperThread(workerFile(), { ...options, argv: [role] }, onError)
   guardExit(worker, lock)
   return {

@@ -63,7 +63,7 @@ const LAYERS: readonly (readonly [string, RegExp])[] = [
   ['actors/service', /^src\/actors\/worker-service\.ts$/],
   ['actors/features', /^src\/actors\/(admission|batches|blobs|entities|hooks|schedules|topics)\//],
   ['actors/streams', /^src\/actors\/streams\//],
-  ['worker', /^src\/worker\//],
+  ['worker', /^src\/(worker\/|load-worker\.ts$)/],
   ['explain', /^src\/(explain|findings)\//],
   // The client exposes these two layers, so they depend only on narrow interfaces of it.
   ['observe', /^src\/observe\//],
@@ -95,7 +95,7 @@ const OWNERS: Readonly<Record<string, RegExp>> = {
   pg: /^src\/backends\/postgres\//,
   'better-sqlite3': /^src\/backends\/sqlite\//,
   piscina: /^src\/actors\/pool\/handler-thread\.ts$/,
-  xstate: /^src\/(core\/job-machine|actors\/attempt\/lifecycle|xstate\/.*)\.ts$/,
+  xstate: /^src\/xstate\//,
   croner: /^src\/schedules\//,
   'rendezvous-hash': /^src\/partitions\/rendezvous\.ts$/,
   pino: /^src\/core\/telemetry\.ts$/,
@@ -161,6 +161,10 @@ describe('imports', () => {
       (file) => read(file).includes('import.meta') && parseSync(file, read(file)).module.importMetas.length > 0,
     )
     expect(readers).toEqual(['src/worker-file.ts'])
+  })
+
+  test('always bind a name, because `sideEffects` in package.json lets the build drop the others', () => {
+    expect(source.filter((file) => /^import '/m.test(read(file)))).toEqual([])
   })
 
   test('of packages happen in one place each', () => {

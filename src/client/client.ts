@@ -41,6 +41,7 @@ import type { Argument, InputFor } from '../definitions/job-types.ts'
 import type { SignalSchemas } from '../definitions/signals.ts'
 import type { Explanation } from '../explain/explain.ts'
 import { warnOfFullStore } from '../findings/store.ts'
+import { canRequireWorkerCode, importWorkerCode } from '../load-worker.ts'
 import { findTracing } from '../observe/tracing.ts'
 import type { Transaction } from '../transactions/caller-transaction.ts'
 import type { Engine } from '../worker/engine.ts'
@@ -314,6 +315,7 @@ export async function connect(
     slowLink: new SlowLink(systemClock),
   }
   const warn = toWarn(parsed.logger, platform.clock)
+  if (!canRequireWorkerCode()) await importWorkerCode()
   const tracing = await findTracing(platform.clock)
   const { namespace, callDeadlineMs: openDeadlineMs } = parsed
   const open = () => openBackend(url, { ...platform, namespace, openDeadlineMs, warn }, options)

@@ -11,7 +11,7 @@ import { toFailure } from '../core/failure.ts'
 import { DEFAULTS, isText, LIMITS, parseInteger, parseName, parseText, refuseUnknown } from '../core/options/config.ts'
 import type { Unset } from '../core/options/unset.ts'
 import type { TimeAndRandom } from '../core/random.ts'
-import { createLogger, guardLogger, type Logger, type Warn } from '../core/telemetry.ts'
+import { defaultLogger, guardLogger, type Logger, type Warn } from '../core/telemetry.ts'
 import { type Duration, parseDuration } from '../core/time/duration.ts'
 import type { SlowLink } from '../core/time/slow-link.ts'
 import { type BlobStore, parseBlobStore } from '../core/values/blob-store.ts'
@@ -182,7 +182,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
   const defaultBytesMax = options.blobs === undefined ? LIMITS.payloadBytes : PAYLOAD_BYTES_LIMIT
   const { payloadBytesMax = defaultBytesMax, callDeadline = DEFAULTS.callDeadlineMs } = options
   const { bodyBytesMax = options.payloadBytesMax ?? LIMITS.bodyBytes } = options
-  const logger = options.logger === undefined ? createLogger() : guardLogger(options.logger)
+  const logger = options.logger === undefined ? defaultLogger() : guardLogger(options.logger)
   const namespace = options.namespace === undefined ? DEFAULTS.namespace : parseName(options.namespace, 'namespace')
   return {
     namespace,

@@ -2,8 +2,9 @@
 import { closedError } from '../actors/kernel/store-call.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { requireDeadRetention } from '../definitions/job-retention.ts'
+import { importWorkerCode, requireWorkerCode } from '../load-worker.ts'
 import type { Engine } from '../worker/engine.ts'
-import { Runtime } from '../worker/runtime.ts'
+import type { Runtime } from '../worker/runtime.ts'
 import { type AnyWorkerOptions, toSettings, Worker } from '../worker/worker.ts'
 import type { TopicOperations } from './topics/topic-operations.ts'
 
@@ -25,6 +26,7 @@ export type StartWorker = (options: AnyWorkerOptions, isOneShot: boolean) => Pro
 export const workerStarter =
   ({ engine, topics, runtimes, isClosing }: StarterContext): StartWorker =>
   async (options, isOneShot) => {
+    const code = requireWorkerCode() ?? (await importWorkerCode())
     if (isClosing()) throw closedError()
     const settings = toSettings(options, engine.random, { topics: topics.named, isOneShot })
     if ([...runtimes].some(({ currentStatus }) => currentStatus.id === settings.id))
@@ -34,7 +36,7 @@ export const workerStarter =
         const own = settings.handlers.get({ queue, type })?.contract.retention
         if (own !== undefined) requireDeadRetention(type, own, queue, engine.retention)
       }
-    const runtime = new Runtime(engine, settings)
+    const runtime = new code.Runtime(engine, settings)
     runtimes.add(runtime)
     try {
       await runtime.start()

@@ -1,13 +1,23 @@
 /**
- * The job lifecycle as an XState machine. This is the only place that defines state transitions. The table used by the
- * hot path and the memory store is derived from it at load time, and `docs/reference/lifecycle.md` is generated from it. No
- * stored job has the state `new`: it represents a job that the store has not accepted yet.
+ * The job lifecycle. This is the only place that defines state transitions. The XState machine and the table used by the
+ * hot path and the memory store are derived from it, and so is `docs/reference/lifecycle.md`. No stored job has the
+ * state `new`: it represents a job that the store has not accepted yet.
  */
-import { setup } from 'xstate'
-import type { JobState } from './job.ts'
-import type { JobEvent, JobEventType, JobMachine, MachineState } from './machine-shape.ts'
 
-const machine = setup({ types: { events: {} as JobEvent } }).createMachine({
+import type { JobState } from './job.ts'
+import { lazyObject } from './lazy-object.ts'
+import libraries from './libraries.cts'
+import type { JobEventType, JobMachine, MachineState } from './machine-shape.ts'
+
+export type TransitionTable = Readonly<Record<MachineState, Readonly<Partial<Record<JobEventType, JobState>>>>>
+
+interface LifecycleConfig {
+  readonly id: string
+  readonly initial: MachineState
+  readonly states: Readonly<Record<MachineState, { readonly type?: 'final'; readonly on?: TransitionTable['new'] }>>
+}
+
+const CONFIG: LifecycleConfig = {
   id: 'job',
   initial: 'new',
   states: {
@@ -31,25 +41,31 @@ const machine = setup({ types: { events: {} as JobEvent } }).createMachine({
     cancelled: { type: 'final' },
     dlq: { type: 'final' },
   },
-})
+}
+
+function createMachine(): object {
+  const machine = libraries
+    .loadXState()
+    .setup({})
+    .createMachine(CONFIG as never)
+  // State nodes, and the snapshots that the bound methods create, must refer to the exported object.
+  for (const node of [machine.root, ...Object.values(machine.states)]) Object.assign(node, { machine: jobMachine })
+  for (const name of Object.keys(machine)) {
+    const method: unknown = Object.getPrototypeOf(machine)[name]
+    if (typeof method === 'function') Reflect.set(machine, name, method.bind(jobMachine))
+  }
+  return machine
+}
 
 /** The lifecycle of a job as an XState machine. */
-export const jobMachine = machine as unknown as JobMachine
-
-export type TransitionTable = Readonly<Record<MachineState, Readonly<Partial<Record<JobEventType, JobState>>>>>
+export const jobMachine = lazyObject(createMachine) as JobMachine
 
 function deriveTable(): TransitionTable {
-  const rows = Object.entries(jobMachine.states).map(([state, node]) => {
-    const transitions = [...node.transitions].flatMap(([event, [first]]) => {
-      const target = first?.target?.[0]
-      return target === undefined ? [] : [[event, target.key]]
-    })
-    return [state, Object.freeze(Object.fromEntries(transitions))]
-  })
+  const rows = Object.entries(CONFIG.states).map(([state, { on }]) => [state, Object.freeze({ ...on })])
   return Object.freeze(Object.fromEntries(rows))
 }
 
-/** Every legal transition, derived from the machine. */
+/** Every legal transition. */
 export const TRANSITIONS: TransitionTable = deriveTable()
 
 /** The same table as Maps. A job makes four transitions, and dynamic key lookups on nine object shapes are slow. */

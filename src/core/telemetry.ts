@@ -3,11 +3,13 @@
  * logged. Text is size-limited, and pino's JSON encoding keeps it on one line.
  */
 
-import { type Logger, pino } from 'pino'
+import { hostname } from 'node:os'
+import type { Logger } from 'pino'
 import { type ErrorCode, invalidArgument } from './errors.ts'
 import { toFailure } from './failure.ts'
 import type { Failure, JobState } from './job.ts'
 import type { LaneAlias } from './lane-aliases.ts'
+import libraries from './libraries.cts'
 import type { RateLimitedCode } from './warning-codes.ts'
 
 export type { Logger } from 'pino'
@@ -18,18 +20,52 @@ export type LogLevel = (typeof LOG_LEVELS)[number]
 /** The values that `HOLDFAST_LOG` accepts. */
 const LOGGER_LEVELS: readonly string[] = [...LOG_LEVELS, 'silent']
 
+function parseLevel(requestedLevel: string = process.env.HOLDFAST_LOG || 'warn'): string {
+  const level = requestedLevel.trim().toLowerCase()
+  if (LOGGER_LEVELS.includes(level)) return level
+  throw invalidArgument('HOLDFAST_LOG', `expected one of ${LOGGER_LEVELS.join(', ')}`)
+}
+
 /**
  * Creates a logger that writes to standard error, which leaves standard output to the application. The level comes from
  * `HOLDFAST_LOG` and is `warn` if that is unset or empty. Throws INVALID_ARGUMENT for an unknown level.
  */
-export function createLogger(
-  requestedLevel: string = process.env.HOLDFAST_LOG || 'warn',
-  destination?: { write(line: string): void },
-): Logger {
-  const level = requestedLevel.trim().toLowerCase()
-  if (!LOGGER_LEVELS.includes(level))
-    throw invalidArgument('HOLDFAST_LOG', `expected one of ${LOGGER_LEVELS.join(', ')}`)
+export function createLogger(requestedLevel?: string, destination?: { write(line: string): void }): Logger {
+  const level = parseLevel(requestedLevel)
+  const pino = libraries.loadPino()
   return pino({ name: 'holdfast', level }, destination ?? pino.destination({ dest: 2, sync: true }))
+}
+
+/** Like `createLogger()`, but loads pino for the first line, because most producers never log. */
+export function defaultLogger(): Logger {
+  const lowestLevel = parseLevel()
+  const isLevelEnabled = (level: string): boolean => LOGGER_LEVELS.indexOf(level) >= LOGGER_LEVELS.indexOf(lowestLevel)
+  let logger: Logger | undefined
+  const load = (): Logger => {
+    logger ??= createLogger(lowestLevel)
+    return logger
+  }
+  const writerOf =
+    (level: LogLevel) =>
+    (fields: object, message: string): void => {
+      if (!isLevelEnabled(level)) return
+      try {
+        load()[level](fields, message)
+      } catch {
+        writeWithoutPino(level, fields, message)
+      }
+    }
+  return {
+    ...Object.fromEntries(LOG_LEVELS.map((level) => [level, writerOf(level)])),
+    isLevelEnabled,
+    child: (bindings: object) => load().child(bindings),
+  } as unknown as Logger
+}
+
+/** Writes a line in pino's format. pino cannot load after its files were deleted, or without a free file descriptor. */
+function writeWithoutPino(level: LogLevel, fields: object, msg: string): void {
+  const origin = { time: Date.now(), pid: process.pid, hostname: hostname(), name: 'holdfast' }
+  console.error('%j', { level: (LOG_LEVELS.indexOf(level) + 1) * 10, ...origin, ...fields, msg })
 }
 
 /**
@@ -143,7 +179,7 @@ export function logAttempt(logger: Logger, fields: JobEventFields): void {
   else logger.debug(line, 'attempt ended')
 }
 
-export const silentLogger = (): Logger => pino({ level: 'silent' }, { write: () => undefined })
+export const silentLogger = (): Logger => createLogger('silent', { write: () => undefined })
 
 /** Reports a failed background call, unless it failed only because the client was closed. */
 export function warnOfError(warn: Warn, error: unknown, message: string, fields: object = {}): void {

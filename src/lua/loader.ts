@@ -81,7 +81,8 @@ const declareArguments = ({ names }: Signature): string =>
 
 /** Loads a script by its file name, from whichever folder holds it. Throws INTERNAL if there is no such file. */
 export function loadScript(name: string, variant: Variant = {}): LuaScript {
-  const text = Object.entries(TEXTS).find(([path]) => path.endsWith(`/${name}.lua`))?.[1]
+  const path = Object.keys(TEXTS).find((each) => each.endsWith(`/${name}.lua`))
+  const text = path === undefined ? undefined : TEXTS[path]
   if (text === undefined) throw loaderError(name, 'there is no such script')
   return parseScript(name, text, variant)
 }

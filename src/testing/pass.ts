@@ -17,6 +17,7 @@ import { systemRandom } from '../core/random.ts'
 import { silentLogger } from '../core/telemetry.ts'
 import type { InlineHandler } from '../definitions/handler.ts'
 import type { StepRecord } from '../definitions/step.ts'
+import { importWorkerCode } from '../load-worker.ts'
 import { headOf, isReceipts } from '../steps/checkpoint.ts'
 import { RECORDS_MAX } from '../steps/checkpoint-cache.ts'
 import { callbackSignal } from '../steps/markers.ts'
@@ -114,6 +115,8 @@ export class Pass implements RunWatcher {
   }
 
   async play(input: unknown): Promise<Rehearsal> {
+    // Virtual time would not wait for an import.
+    await importWorkerCode()
     const { time } = this
     const call: Backend['call'] = (type, request) => this.#store.call(type, this.#intercept(type, request) as never)
     const backend: Backend = Object.assign(Object.create(this.#store), { call })

@@ -3,11 +3,12 @@
  * When an inspector is attached, it runs a real XState actor instead. A property test shows that both give the same
  * states. `docs/internals/decisions/0002-lifecycle-transition-table.md` has the measurements behind this choice.
  */
-import { createActor } from 'xstate'
+
 import type { Ack } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobState } from '../../core/job.ts'
 import { jobMachine, nextState } from '../../core/job-machine.ts'
+import libraries from '../../core/libraries.cts'
 import type { JobEventType, JobInspection } from '../../core/machine-shape.ts'
 
 /** Receives the same events as the `inspect` callback of the Stately inspector, which can be passed directly. */
@@ -57,7 +58,7 @@ class MachineLifecycle implements Lifecycle {
 
   constructor(id: string, state: JobState, inspect: Inspect) {
     this.id = id
-    this.actor = createActor(jobMachine, {
+    this.actor = libraries.loadXState().createActor(jobMachine, {
       id,
       snapshot: jobMachine.resolveState({ value: state }),
       inspect: (event) => inspect(event),

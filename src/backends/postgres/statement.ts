@@ -1,6 +1,6 @@
 /**
- * Loads the statements of the `.sql` files (see `sql-texts.ts`). They are parsed once, and the `holdfast` schema is
- * replaced with the store's schema.
+ * Loads the statements of the `.sql` files (see `sql-texts.ts`). Each is parsed on first use, and the `holdfast` schema
+ * is replaced with the store's schema.
  *
  * - `--! args: name type, …` declares the scalar parameters.
  * - `--! rows: name type, …` declares the columns of a batch. Each is sent as an array and unnested.
@@ -17,8 +17,8 @@
 import type { Payload } from '../../core/job.ts'
 import { valueText } from '../sql/jobs/row.ts'
 import type { Row } from '../sql/plan.ts'
-import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
-import { POSTGRES_STATEMENTS, SHARED_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
+import { headerValues, statementBuildersIn } from '../sql/sql-texts.ts'
+import type { StatementName } from '../sql/statement-name.ts'
 import { toPostgresName } from '../sql/steps/signal-names.ts'
 import { arrayLiteral } from './connection/array-literal.ts'
 import { BinaryArray, type Elements } from './connection/binary-array.ts'
@@ -83,28 +83,25 @@ const CLAIMING: ReadonlySet<StatementName> = new Set([
 
 const LOCKING = /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\.|FOR (?:NO KEY )?UPDATE(?! SKIP)/
 
-const STATEMENT_TEXTS = statementsIn(TEXTS)
+const BUILDERS = statementBuildersIn(TEXTS)
 
-const files = new Map<StatementName, Omit<Statement, 'name'>>(
-  [...SHARED_STATEMENTS, ...POSTGRES_STATEMENTS].map((name) => {
-    const file = textAt(STATEMENT_TEXTS, name).trim()
-    const args = columnsOf(file, 'args')
-    const rows = columnsOf(file, 'rows')
-    return [
-      name,
-      {
-        text: withPositionalParameters(`${file}\n`.replace(HEADER, '').trim(), args, rows),
-        args,
-        rows,
-        mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
-        isLocking: LOCKING.test(file),
-        timeoutCarrier: headerValues(file, 'lock_timeout')[0]?.trim(),
-        isClaiming: CLAIMING.has(name),
-        isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
-      },
-    ]
-  }),
-)
+function parseStatement(name: StatementName, schema: string): Statement {
+  const file = BUILDERS.get(name)?.().trim()
+  if (file === undefined) throw new Error(`${name} is not a PostgreSQL statement`)
+  const args = columnsOf(file, 'args')
+  const rows = columnsOf(file, 'rows')
+  return {
+    name,
+    text: inSchema(withPositionalParameters(`${file}\n`.replace(HEADER, '').trim(), args, rows), schema),
+    args,
+    rows,
+    mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
+    isLocking: LOCKING.test(file),
+    timeoutCarrier: headerValues(file, 'lock_timeout')[0]?.trim(),
+    isClaiming: CLAIMING.has(name),
+    isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
+  }
+}
 
 /** Quotes a SQL identifier. */
 export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`
@@ -120,9 +117,7 @@ export class Statements {
   get(name: StatementName): Statement {
     let statement = this.cached.get(name)
     if (statement === undefined) {
-      const file = files.get(name)
-      if (file === undefined) throw new Error(`${name} is not a PostgreSQL statement`)
-      statement = { ...file, name, text: inSchema(file.text, this.schema) }
+      statement = parseStatement(name, this.schema)
       this.cached.set(name, statement)
     }
     return statement

@@ -35,6 +35,7 @@ export const headerValues = (statement: string, name: string): readonly string[]
 /** A statement or a fragment. */
 interface Section {
   readonly isFragment: boolean
+  readonly isReversible: boolean
   readonly parameters: readonly string[]
   readonly text: string
 }
@@ -52,8 +53,14 @@ export function sectionsIn(texts: Texts): ReadonlyMap<string, Section> {
   for (const section of Object.values(texts).flatMap((file) => file.split(SECTION_START))) {
     const [, kind, name, parameters] = SECTION_TITLE.exec(section) ?? []
     if (name === undefined) continue
-    const text = withOptionColumns(section.replace(COMMENT_LINE, '').trim())
-    sections.set(name, { isFragment: kind === 'fragment', parameters: parameters?.split(', ') ?? [], text })
+    sections.set(name, {
+      isFragment: kind === 'fragment',
+      isReversible: /^--! reversible$/m.test(section),
+      parameters: parameters?.split(', ') ?? [],
+      get text() {
+        return withOptionColumns(section.replace(COMMENT_LINE, '').trim())
+      },
+    })
   }
   return sections
 }
@@ -72,15 +79,19 @@ function withFragments(text: string, sections: ReadonlyMap<string, Section>): st
   })
 }
 
-/** Returns all statements by name, with their fragments inserted and without comment lines. */
-export function statementsIn(texts: Texts): Texts {
+/** Returns a function for each statement that builds its text. A process runs only a few of the statements. */
+export function statementBuildersIn(texts: Texts): ReadonlyMap<string, () => string> {
   const sections = sectionsIn(texts)
-  const statements: Record<string, string> = {}
+  const builders = new Map<string, () => string>()
   for (const [name, section] of sections) {
     if (section.isFragment) continue
-    const text = withFragments(section.text, sections)
-    statements[name] = text
-    if (/^--! reversible$/m.test(text)) statements[`${name}_ascending`] = text.replaceAll('seq DESC', 'seq')
+    const build = (): string => withFragments(section.text, sections)
+    builders.set(name, build)
+    if (section.isReversible) builders.set(`${name}_ascending`, () => build().replaceAll('seq DESC', 'seq'))
   }
-  return statements
+  return builders
 }
+
+/** Returns all statements by name, with their fragments inserted and without comment lines. */
+export const statementsIn = (texts: Texts): Texts =>
+  Object.fromEntries([...statementBuildersIn(texts)].map(([name, build]) => [name, build()]))

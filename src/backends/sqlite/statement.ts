@@ -1,5 +1,5 @@
 /**
- * Runs plans against SQLite. The `.sql` files (see `sql-texts.ts`) are parsed when this module loads, and prepared
+ * Runs plans against SQLite. Each section of the `.sql` files (see `sql-texts.ts`) is parsed once, and prepared
  * per connection on first use. A section may contain several statements, which run in order for each row. The last one
  * determines the result. Every statement can use `:ns` and `:now`, and may have these headers:
  *
@@ -12,8 +12,8 @@
  */
 import type Database from 'better-sqlite3'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
-import { headerValues, statementsIn, textAt } from '../sql/sql-texts.ts'
-import { SHARED_STATEMENTS, SQLITE_STATEMENTS, type StatementName } from '../sql/statement-name.ts'
+import { headerValues, statementBuildersIn } from '../sql/sql-texts.ts'
+import type { StatementName } from '../sql/statement-name.ts'
 import { feedTriggers } from './streams/feed-triggers.ts'
 import { TEXTS } from './texts.js'
 
@@ -48,13 +48,18 @@ function parseStatements(section: string): readonly ParsedStatement[] {
   })
 }
 
-const STATEMENT_TEXTS = statementsIn(TEXTS)
+const BUILDERS = statementBuildersIn(TEXTS)
+const parsed = new Map<StatementName, readonly ParsedStatement[]>()
 
-const files = new Map<StatementName, readonly ParsedStatement[]>(
-  [...SHARED_STATEMENTS, ...SQLITE_STATEMENTS].map((name) => [name, parseStatements(textAt(STATEMENT_TEXTS, name))]),
-)
-
-export const statementsOf = (name: StatementName): readonly ParsedStatement[] => files.get(name) ?? []
+export function statementsOf(name: StatementName): readonly ParsedStatement[] {
+  let statements = parsed.get(name)
+  if (statements === undefined) {
+    const build = BUILDERS.get(name)
+    statements = build === undefined ? [] : parseStatements(build())
+    parsed.set(name, statements)
+  }
+  return statements
+}
 
 interface Prepared {
   readonly part: ParsedStatement

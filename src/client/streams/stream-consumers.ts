@@ -23,8 +23,9 @@ import { handle, type InlineHandler } from '../../definitions/handler.ts'
 import { defineJob, type JobContract } from '../../definitions/job-definition.ts'
 import { retentionIn } from '../../definitions/retention.ts'
 import { type StreamEvent, toStreamEvent } from '../../definitions/stream.ts'
+import { importWorkerCode, requireWorkerCode } from '../../load-worker.ts'
 import { Consumer } from '../../worker/consumer.ts'
-import { type ConsumerConfig, ConsumerRuntime } from '../../worker/consumer-runtime.ts'
+import type { ConsumerConfig, ConsumerRuntime } from '../../worker/consumer-runtime.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { defaultId, type Worker, type WorkerOptions } from '../../worker/worker.ts'
 import { type DefinitionContext, prepareJob, toTarget } from '../jobs/enqueue.ts'
@@ -87,10 +88,11 @@ export class StreamConsumers {
     const id = settings.id ?? defaultId(engine.random)
     const contract = settings.skipsPoison ? deadEventDefinition(log.name, group, settings) : null
     const partitions = (await log.describe()).partitions.length
+    const code = requireWorkerCode() ?? (await importWorkerCode())
     if (this.#isClosed) throw closedError()
     if ([...this.#runtimes].some((each) => each.id === id && each.group === `${log.name}/${group}`))
       throw invalidArgument('id', `another consumer of the group ${group} has the id ${id}; ids must be unique`)
-    const runtime = new ConsumerRuntime(engine, {
+    const runtime = new code.ConsumerRuntime(engine, {
       ...{ id, stream: log.name, group, partitions, settings, handler },
       quarantine: this.#quarantine,
       deadLetter: async (event, failure) =>

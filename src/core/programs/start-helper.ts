@@ -41,7 +41,7 @@ function startHelper<Helper extends NodeJS.EventEmitter>(
 
 export const startHelperThread = (
   entry: string,
-  options: Pick<WorkerOptions, 'argv' | 'eval' | 'workerData'>,
+  options: Pick<WorkerOptions, 'argv' | 'eval' | 'resourceLimits' | 'workerData'>,
   onError: ErrorListener,
 ): Worker => startHelper(THREAD_FLAGS, onError, (execArgv, env) => new Worker(entry, { ...options, execArgv, env }))
 
