@@ -2,14 +2,7 @@
  * The notifier wakes a dispatcher when the store hints at new work. It also reports whether the dispatcher is idle, so
  * that the store can wake a single idle worker. A lost hint only adds latency, because the dispatcher also polls.
  */
-import type {
-  Backend,
-  CancelListener,
-  HintListener,
-  HintSubscription,
-  PeerGroup,
-  WatchedPartition,
-} from '../../backends/backend.ts'
+import type { Backend, CancelListener, HintListener, HintSubscription, PeerGroup } from '../../backends/backend.ts'
 import { Actor } from '../kernel/actor.ts'
 
 type NotifierMessage = { readonly type: 'hint'; readonly queue: string | null }
@@ -28,7 +21,7 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   private readonly queueSet: ReadonlySet<string>
   private subscription: HintSubscription | null = null
   private isEnabled = false
-  private readonly partitionsByTopic = new Map<string, readonly WatchedPartition[]>()
+  private setUp: ((subscription: HintSubscription) => void) | undefined
   private wakeGroup: ((count: number) => void) | undefined
 
   constructor(
@@ -49,16 +42,10 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
     this.subscription.want(isEnabled)
   }
 
-  /** Sets the partitions of a topic whose new jobs should wake this worker. */
-  watchPartitions(topic: string, partitions: readonly WatchedPartition[]): void {
-    if (JSON.stringify(partitions) === JSON.stringify(this.partitionsByTopic.get(topic))) return
-    this.partitionsByTopic.set(topic, partitions)
-    this.sendPartitions()
-  }
-
-  private sendPartitions(): void {
-    if (this.partitionsByTopic.size > 0)
-      this.subscription?.watchPartitions?.([...this.partitionsByTopic.values()].flat())
+  /** Calls `setUp` with the current subscription and with any later one. It replaces an earlier `setUp`. */
+  configure(setUp: (subscription: HintSubscription) => void): void {
+    this.setUp = setUp
+    if (this.subscription !== null) setUp(this.subscription)
   }
 
   get isReliable(): boolean {
@@ -86,7 +73,7 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
     this.isEnabled = false
     const onHint = (queue: string | null): void => void this.tell({ type: 'hint', queue })
     this.subscription = this.backend.subscribe(this.queues, onHint, this.onCancel)
-    this.sendPartitions()
+    this.setUp?.(this.subscription)
     this.wakeGroup = this.subscription.joinGroup?.(this.group)
   }
 

@@ -1,4 +1,5 @@
 /** Attaches topics to a worker. They take part in its claims only once one of its queues is known to be a topic. */
+import type { WatchedPartition } from '../../backends/backend.ts'
 import type { ServiceHost, WorkerService } from '../worker-service.ts'
 import { PartitionAssignment, warnOfBlockedPartitions } from './partition-assignment.ts'
 import { watchedPartitions } from './watched-partitions.ts'
@@ -12,12 +13,16 @@ export function serveTopics(
   const { env, queues, fleet, dispatcher, notifier, status } = host
   const { backend, clock, timers, warn } = env
   let stealing: WorkStealing | null = null
+  const watchedByTopic = new Map<string, readonly WatchedPartition[]>()
   const assignment = new PartitionAssignment({
     ...{ backend, clock, timers, warn, queues, fleet, declaredTopics, status },
     claimsAllPartitions: host.isOneShot,
     onAssigned: (ownership) => {
       const worker = { peers: fleet.peers, needsResources: hasDemands() }
-      notifier.watchPartitions(ownership.topic, watchedPartitions(ownership, worker))
+      const watched = watchedPartitions(ownership, worker)
+      if (JSON.stringify(watched) === JSON.stringify(watchedByTopic.get(ownership.topic))) return
+      watchedByTopic.set(ownership.topic, watched)
+      notifier.configure((subscription) => subscription.watchPartitions?.([...watchedByTopic.values()].flat()))
     },
     onPartitions: (partitions) => {
       stealing ??= dispatcher.attach(new WorkStealing(clock, queues.length, partitions))
