@@ -96,7 +96,7 @@ describe('the overview', () => {
     await page.locator('main h1').waitFor()
     await hf.pause('mail', { by: 'bob', reason: 'the provider is unavailable' })
     const waiting = await hf.enqueue(send, { to: 'ada' })
-    expect(await countStalePolls(page, '/overview', 'the provider is unavailable')).toBeLessThanOrEqual(3)
+    expect(await countStalePolls(page, '/overview', 'the provider is unavailable')).toBeLessThanOrEqual(2)
     expect(await row.innerText()).toMatch(/mail[\s\S]*bob/)
     await row.getByRole('button', { name: 'Resume' }).click()
     await waiting.result()

@@ -44,13 +44,14 @@ export async function dropTimersAbove(page: Page, limitMs: number): Promise<void
   }`)
 }
 
-/** Counts the responses before one that contains `text`. A slow machine only lowers the count. */
+/** Counts the polls from now on, before the first whose response contains `text`. A slow machine only lowers the count. */
 export async function countStalePolls(page: Page, path: string, text: string): Promise<number> {
+  const startedAt = Date.now()
   let count = 0
   await page.waitForResponse(async (response) => {
     if (!new URL(response.url()).pathname.endsWith(path)) return false
     const isFresh = (await response.text()).includes(text)
-    if (!isFresh) count += 1
+    if (!isFresh && response.request().timing().startTime >= startedAt) count += 1
     return isFresh
   })
   return count
