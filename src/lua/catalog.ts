@@ -43,7 +43,6 @@ export const SCRIPT_NAMES = [
   'key_maintain',
   'key_paused',
   'key_refund',
-  'keyspace_step',
   'limit_change',
   'move_list',
   'move_mark',

@@ -8,7 +8,7 @@ const UNGUARDED = new Set([
   // These need a running job, and a move does not begin while there is one.
   ...['job_update', 'lease_renew'],
   // These change nothing that a move copies.
-  ...['archive_setting', 'archive_write', 'clock_mark', 'keyspace_step', 'queue_wait', 'series_add', 'wake_push'],
+  ...['archive_setting', 'archive_write', 'clock_mark', 'queue_wait', 'series_add', 'wake_push'],
   ...['worker_heartbeat', 'worker_remove'],
   // These check the mark themselves.
   ...['move_mark', 'move_slot', 'move_write'],

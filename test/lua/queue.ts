@@ -64,7 +64,7 @@ export class Queue {
         this.key(role),
       )
     // Any string can stand for the mark.
-    if (name === 'move_write') return ['keyspace:lock', 'progress'].map((role) => this.key(role))
+    if (name === 'move_write') return ['any_mark', 'progress'].map((role) => this.key(role))
     if (name === 'move_slot')
       return ['closed', 'move_version', 'meta', 'leases', 'stepped', 'closed_stepped'].map((role) => this.key(role))
     if (name === 'queue_stats')
@@ -171,7 +171,7 @@ export class Queue {
       ['s1', `0 ${now + 60_000}   `],
       ['dl', `0   ${now - 1000} `],
     )
-    await this.redis.mset(this.key('keyspace'), '1', this.key('keyspace:lock'), 'token')
+    await this.redis.mset(this.key('keyspace'), '1', this.key('any_mark'), 'token')
     await this.redis.hset(this.key('workers'), 'gone', '{}')
     await this.redis.zadd(this.key('beats'), now, 'gone')
     await this.redis.hset(this.key('schedules'), 'known', 'r1 1 u', 'late', 'r1 2 u')
@@ -380,7 +380,6 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     move_mark: ['', 'mark', 1],
     move_slot: [1, 'mark'],
     move_write: ['token', 'HSET', 2, 'id', 'ju'],
-    keyspace_step: ['token', '1', '2'],
     queue_expire_deadlines: [100, '', '{}'],
     queue_drop: [],
     queue_feed: [1, 1],

@@ -370,19 +370,6 @@ describe('operator scripts', () => {
     await queue.redis.del(...keys)
   })
 
-  test('keyspace_step advances the version only for the lock owner, and only from the expected version', async () => {
-    const [version, lock] = [queue.key('keyspace'), queue.key('keyspace:lock')]
-    expect(await queue.run('keyspace_step', ['another', '1', '2'])).toBe(0)
-    expect(await queue.redis.mget(version, lock)).toEqual(['1', 'token'])
-    expect(await queue.run('keyspace_step', ['token', '1', ''])).toBe(0)
-    expect(await queue.redis.mget(version, lock)).toEqual(['1', null])
-    await queue.redis.set(lock, 'token')
-    expect(await queue.run('keyspace_step', ['token', '7', '8'])).toBe(0)
-    await queue.redis.set(lock, 'token')
-    expect(await queue.run('keyspace_step', ['token', '1', '2'])).toBe(1)
-    expect(await queue.redis.mget(version, lock)).toEqual(['2', null])
-  })
-
   describe('job_list', () => {
     const listed = async (
       from: { before?: ScriptReply | undefined; since?: number; limit?: number; probes?: number },

@@ -60,8 +60,8 @@ export interface RedisBackendOptions extends BackendOptions {
   readonly location: RedisLocation
 }
 
-function migrationTimeoutError(namespace: string): HoldfastError {
-  const message = `another process is migrating the keyspace of namespace '${namespace}'; try again`
+function keyspaceTimeoutError(namespace: string): HoldfastError {
+  const message = `Redis did not return the keyspace version of namespace '${namespace}' in time; try again`
   return new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'notDone' } })
 }
 
@@ -112,8 +112,8 @@ export class RedisBackend implements Backend {
     const servers = await openServers(location, { ...options, timers })
     try {
       await checkLua(servers, keyspaceKey(namespace))
-      const opening = openKeyspace(servers, { namespace, timers, random })
-      await withDeadline(opening, options.openDeadlineMs, timers, () => migrationTimeoutError(namespace))
+      const opening = openKeyspace(servers, namespace)
+      await withDeadline(opening, options.openDeadlineMs, timers, () => keyspaceTimeoutError(namespace))
     } catch (error) {
       await servers.close()
       throw withKeyPatterns(error, namespace)

@@ -93,7 +93,6 @@ export const Key = {
   provisional_keyspace: 'keyspace:provisional', // string: applies while `keyspace` is absent
   shortened_history: 'shortened_history', // string: `<time> <age of the newest job>` of the last early deletion
   refused_bytes: 'refused_bytes', // string: the memory that the last refused enqueue needs, until there is room
-  keyspace_lock: 'keyspace:lock', // string: the token of the process that is migrating the layout
   queues: 'lanes', // sorted set: queue names, by last use
   topics: 'topics', // sorted set: topic names, by last use
   dependency_queues: 'linked', // sorted set: the queues that have dependencies, by last use

@@ -24,7 +24,7 @@ export const KEY_FATES = {
     'refused_bytes'],
   /** They describe the server and its processes, so clearing the target keeps them. */
   local: [
-    'keyspace', 'provisional_keyspace', 'keyspace_lock', 'queues', 'effect_queues', 'wake', 'wake_interrupt', 'clock_mark',
+    'keyspace', 'provisional_keyspace', 'queues', 'effect_queues', 'wake', 'wake_interrupt', 'clock_mark',
     'workers', 'heartbeats', 'members', 'member_changes', 'member_expiry', 'task_locks', 'task_lock_expiry',
     'series', 'series_names', 'closed', 'move_version', 'move_mark', 'move_slots',
   ],
