@@ -1,6 +1,8 @@
 -- Keeps release 0.7.0 working during a rolling deploy and after a rollback. That release can lease the jobs of a large
 -- claim with one row of `batch_lease`, while their own rows stay `queued`. This release reads only the jobs' rows, so
--- no batch may ever be committed. The release after 0.8.0 can drop these routines and the table.
+-- no batch may ever be committed.
+--
+-- Release 0.9.0 needs these objects too: `migrate --role` grants the functions by name, and `move` clears the table.
 
 -- A claim of 0.7.0 asks this before it adds a batch. If refused, it leases the jobs in their own rows, and their acks
 -- then need only one statement.
