@@ -33,7 +33,7 @@ import { inspectTimes } from '../sql/maintenance/clock.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
 import { unlessLocked } from '../sql/skip-locked.ts'
 import { openDatabase, openedInTime, wiringOf } from './connection/connect.ts'
-import type { PostgresDatabase } from './connection/database.ts'
+import type { OnRequest, PostgresDatabase } from './connection/database.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { durabilityOf } from './connection/server-facts.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
@@ -49,6 +49,7 @@ import { archiveKeyStatus } from './maintenance/archive-key.ts'
 import { missingRights, partitionPublications } from './maintenance/health-checks.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
 import { checkLedger, migrate, readSchemaFiles, resolveSchema } from './migrate.ts'
+import { EarlyNotifications } from './notify/early-notifications.ts'
 import type { FinishNotifications } from './notify/finish-notifications.ts'
 import { openWake } from './notify/open-wake.ts'
 import type { OwnerWake, Placement } from './notify/owner-wake.ts'
@@ -107,6 +108,7 @@ export class PostgresBackend implements Backend {
     hasCostlyCalls: true,
   }
   private readonly plans: Planned
+  private readonly earlyNotifications: EarlyNotifications
   private readonly limitedQueues = new LimitedQueues()
   /** Shared by concurrent calls, so that health probes cannot use up the pool while a table is locked. */
   private inspection: Promise<StoreCondition> | null = null
@@ -138,6 +140,7 @@ export class PostgresBackend implements Backend {
         return { ...reply, more: reply.more || hasMoreChunks }
       },
     }
+    this.earlyNotifications = new EarlyNotifications(parts.wake)
     this.role = parts.db.facts.role
     this.schemaCheckedAt = parts.options.clock.monotonic()
     this.transactional = parts.transactional
@@ -209,8 +212,9 @@ export class PostgresBackend implements Backend {
   private async runAndNotify<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deferred.release()
     const enqueueStartedAt = type === 'job.enqueue' ? this.parts.options.clock.monotonic() : undefined
-    const reply = await this.run(type as PlannedType, request)
-    const { wake, owners, finishNotifications } = this.parts
+    const early = type === 'job.enqueue' ? this.earlyNotifications.begin(request as Request<'job.enqueue'>) : undefined
+    const reply = await this.run(type as PlannedType, request, early?.onRequest)
+    const { wake, finishNotifications } = this.parts
     if (type === 'stream.publish') {
       const { stream, events } = request as Request<'stream.publish'>
       const partitions = events.map(({ partition }) => partition)
@@ -221,12 +225,8 @@ export class PostgresBackend implements Backend {
     // Register the topics that this process claims from.
     if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
     const enqueued = type === 'job.enqueue' ? (request as Request<'job.enqueue'>).jobs : []
-    for (const queue of queuesToWake(type, request, reply as Reply<T>))
-      if (
-        queue === null ||
-        !(wake.followsDelayedJob(queue, enqueued) || owners.announce(queue, enqueued, enqueueStartedAt))
-      )
-        wake.ready(queue, enqueueStartedAt)
+    if (early?.finish() !== true)
+      this.wakeWorkers(queuesToWake(type, request, reply as Reply<T>), enqueued, enqueueStartedAt)
     for (const queue of this.limitedQueues.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
     if (type === 'job.ackAndClaim')
       reportBacklogs(wake, request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
@@ -236,8 +236,22 @@ export class PostgresBackend implements Backend {
     return reply as Reply<T>
   }
 
-  private run(type: PlannedType, request: LockWait): Promise<unknown> {
-    if (type === 'job.enqueue') return this.enqueue(request as Request<'job.enqueue'>)
+  private wakeWorkers(
+    queues: readonly (string | null)[],
+    enqueued: Request<'job.enqueue'>['jobs'],
+    enqueueStartedAt?: number,
+  ): void {
+    const { wake, owners } = this.parts
+    for (const queue of queues)
+      if (
+        queue === null ||
+        !(wake.followsDelayedJob(queue, enqueued) || owners.announce(queue, enqueued, enqueueStartedAt))
+      )
+        wake.ready(queue, enqueueStartedAt)
+  }
+
+  private run(type: PlannedType, request: LockWait, onRequest?: OnRequest): Promise<unknown> {
+    if (type === 'job.enqueue') return this.enqueue(request as Request<'job.enqueue'>, onRequest)
     const plan = this.plans[type] as (request: unknown) => Plan<unknown>
     if (type === 'queue.stats') return this.parts.runner.runCount(() => plan(request))
     return this.parts.runner.run(
@@ -247,9 +261,9 @@ export class PostgresBackend implements Backend {
     )
   }
 
-  private enqueue(request: Request<'job.enqueue'>): Promise<Reply<'job.enqueue'>> {
+  private enqueue(request: Request<'job.enqueue'>, onRequest?: OnRequest): Promise<Reply<'job.enqueue'>> {
     const { runner, deferred } = this.parts
-    const enqueued = runEnqueue(runner, request)
+    const enqueued = runEnqueue(runner, request, onRequest)
     // An ack may have skipped a deduplication key while this enqueue had it locked.
     return request.jobs.some(isDeduplicated) ? enqueued.finally(() => deferred.releaseInBackground()) : enqueued
   }

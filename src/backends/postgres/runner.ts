@@ -14,7 +14,7 @@ import {
   type StepResult,
   type Written,
 } from '../sql/plan.ts'
-import type { Call, Database, DeferredCalls, QueryReply, RowMode } from './connection/database.ts'
+import type { Call, Database, DeferredCalls, OnRequest, QueryReply, RowMode } from './connection/database.ts'
 import { hasExpectedPlanMode } from './connection/own-pool.ts'
 import { inClaimOrder } from './jobs/claim/lock-order.ts'
 import { LockedItems, RETRY_WAIT_MS } from './locked-items.ts'
@@ -59,8 +59,8 @@ export class Runner {
   }
 
   /** `plan` is a factory, because a transaction restarts from the beginning after a conflict. */
-  run<T>(plan: () => Plan<T>, isAtomic = false, waiting?: LockWaiting): Promise<T> {
-    return this.executeAutocommit(isAtomic ? atomically(plan) : plan(), waiting)
+  run<T>(plan: () => Plan<T>, isAtomic = false, waiting?: LockWaiting, onRequest?: OnRequest): Promise<T> {
+    return this.executeAutocommit(isAtomic ? atomically(plan) : plan(), waiting, onRequest)
   }
 
   /**
@@ -94,17 +94,20 @@ export class Runner {
   /**
    * Runs each step in its own commit. If a step fails after an earlier one wrote, the outcome is reported as unknown.
    */
-  private async executeAutocommit<T>(plan: Plan<T>, waiting: LockWaiting): Promise<T> {
+  private async executeAutocommit<T>(plan: Plan<T>, waiting: LockWaiting, onRequest?: OnRequest): Promise<T> {
     let hasWritten = false
     const reads: Call[] = []
     const deferredReads: DeferredCalls = {
       add: (call) => reads.push(call),
-      flush: () => this.db.readAll(reads.splice(0)),
+      flush: () => {
+        onRequest?.(null)
+        return this.db.readAll(reads.splice(0))
+      },
     }
     const autocommitQuery: Send = async (statement, ...rest) => {
       if (reads.length > 0) await deferredReads.flush()
       const result = await this.waitForLocks(statement.isLocking ? waiting : undefined, (lockMs) =>
-        this.sendAlone(lockMs, statement, ...rest),
+        this.sendAlone(lockMs, onRequest, statement, ...rest),
       )
       hasWritten ||= statement.isWriting === true
       return result
@@ -120,6 +123,7 @@ export class Runner {
     }
     const atomic = async ({ plan: nested, isClaiming, batch }: AtomicStep): Promise<unknown> => {
       if (reads.length > 0) await deferredReads.flush()
+      onRequest?.(null)
       if (batch !== undefined) return this.lockedItems.run(batch, (items, waitMs) => runPart(batch.plan(items), waitMs))
       const value = await this.waitForLocks(waiting, (lockMs) =>
         this.db.transaction((query, deferred) => this.executeInTransaction(nested(), query, deferred), {
@@ -145,13 +149,18 @@ export class Runner {
     }
   }
 
-  private sendAlone(lockMs: number | undefined, ...[statement, values, mode]: Parameters<Send>): Promise<QueryReply> {
+  private sendAlone(
+    lockMs: number | undefined,
+    onRequest: OnRequest | undefined,
+    ...[statement, values, mode]: Parameters<Send>
+  ): Promise<QueryReply> {
     const sent = lockMs === undefined ? statement : withLockTimeout(statement)
     // A claim must see what was committed while it waited for a lock. Only READ COMMITTED allows that, and
     // Holdfast's transactions always use it.
     const needsIsolation = statement.isWriting === true && this.db.facts.defaultIsolation !== 'read committed'
     if (sent !== null && !needsIsolation)
-      return this.db.query(sent, sent === statement ? values : [...values, lockMs], mode)
+      return this.db.query(sent, sent === statement ? values : [...values, lockMs], mode, onRequest)
+    onRequest?.(null)
     const isClaiming = statement.isClaiming === true
     return this.db.transaction((query) => query(statement, values, mode), { isClaiming, lockMs })
   }

@@ -14,6 +14,7 @@ import { type ClientSource, release } from './client-source.ts'
 import { type ClassifiedError, classifyError, closed, isStandby, rolledBack, sqlStateOf } from './errors.ts'
 import { Exchange, type Prepared, StatementFailure } from './exchange.ts'
 import { hasExpectedPlanMode } from './own-pool.ts'
+import { sendInOrder } from './pipeline.ts'
 import { PlanAge } from './plan-age.ts'
 import type { ServerFacts } from './server-facts.ts'
 import { ServerWatch } from './server-watch.ts'
@@ -51,11 +52,20 @@ export interface DeferredCalls {
   flush(): Promise<void>
 }
 
+/** Sends a statement that runs after the request in flight has committed or failed. Resolves to false if it fails. */
+export type SendBehind = (statement: Prepared, values: readonly unknown[]) => Promise<boolean>
+
+/**
+ * Called for each statement or transaction of an operation, and for each retry of a statement. It may call `sendBehind`
+ * once, before it returns. That argument is null if nothing can follow this request.
+ */
+export type OnRequest = (sendBehind: SendBehind | null) => void
+
 type TransactionBody<T> = (query: Database['query'], deferred: DeferredCalls) => Promise<T>
 
 export interface Database {
   /** Rejects with a HoldfastError. */
-  query(statement: Prepared, values: readonly unknown[], mode?: RowMode): Promise<QueryReply>
+  query(statement: Prepared, values: readonly unknown[], mode?: RowMode, onRequest?: OnRequest): Promise<QueryReply>
   /** Sends statements that write nothing in one round trip, and sets their replies. Rejects with a HoldfastError. */
   readAll(calls: readonly Call[]): Promise<void>
   /**
@@ -140,9 +150,15 @@ export class PostgresDatabase implements Database {
     if (classifyError(error, this.source.server, 'connect').isCrash) this.serverWatch.suspectCrash()
   }
 
-  async query(statement: Prepared, values: readonly unknown[], mode: RowMode = 'object'): Promise<QueryReply> {
+  async query(
+    statement: Prepared,
+    values: readonly unknown[],
+    mode: RowMode = 'object',
+    onRequest?: OnRequest,
+  ): Promise<QueryReply> {
     const call: Call = { statement, values, mode }
-    await this.withRetries(() => this.autocommit([call], statement), RETRIES_MAX, statement.hasLockTimeout === true)
+    const send = (): Promise<void> => this.autocommit([call], statement, onRequest)
+    await this.withRetries(send, RETRIES_MAX, statement.hasLockTimeout === true)
     return call.reply as QueryReply
   }
 
@@ -176,16 +192,64 @@ export class PostgresDatabase implements Database {
   private async autocommit(
     calls: readonly Call[],
     { isOnce = false, isClaiming = false }: Partial<Prepared>,
+    onRequest?: OnRequest,
   ): Promise<void> {
     const send = (queue: DeferredCalls): Promise<void> => {
       for (const call of calls) queue.add(call)
       return queue.flush()
     }
+    if (onRequest !== undefined && this.canSendBehind)
+      return this.sendWithFollower(await this.borrow(isClaiming), send, onRequest)
+    onRequest?.(null)
     // Only a transaction can raise the server's timeouts on every kind of connection.
     if (this.exchange.isLinkSlow && !isOnce)
       return this.transact((_, deferred) => send(deferred), isClaiming, this.beginSql)
     const client = await this.borrow(isClaiming)
     return this.withRelease(client, () => send(this.queueFor(client, [])))
+  }
+
+  /**
+   * A transaction pooler may give the server's connection to another client after the first of two replies. Only
+   * Holdfast's own session settings prove that there is no such pooler.
+   */
+  private get canSendBehind(): boolean {
+    const hasOwnSessions = this.source.hasSettings && hasExpectedPlanMode(this.serverWatch.facts.planCacheMode)
+    return hasOwnSessions && !this.isPooled && !this.exchange.isLinkSlow
+  }
+
+  /** Resolves with the reply to `send`. The connection stays borrowed until the statement behind it has ended too. */
+  private async sendWithFollower(
+    client: PoolClient,
+    send: (queue: DeferredCalls) => Promise<void>,
+    onRequest: OnRequest,
+  ): Promise<void> {
+    let follower: Promise<boolean> | undefined
+    let isBroken = false
+    const sendBehind: SendBehind = (statement, values) => {
+      follower = this.exchange.sendBehind(client, statement, values).then(
+        () => true,
+        (thrown: unknown) => {
+          isBroken = !(thrown instanceof StatementFailure) || thrown.classified.isDiscarded
+          return false
+        },
+      )
+      return follower
+    }
+    const reply = sendInOrder(
+      client,
+      () => send(this.queueFor(client, [])),
+      (isInFlight) => onRequest(isInFlight ? sendBehind : null),
+    )
+    if (follower === undefined) return this.withRelease(client, () => reply)
+    try {
+      await reply
+    } catch (thrown) {
+      if (thrown instanceof StatementFailure && thrown.classified.isDiscarded)
+        this.handleFailure(client, thrown.classified)
+      throw thrown
+    } finally {
+      void follower.then(() => this.releaseClient(client, isBroken))
+    }
   }
 
   private queueFor(client: PoolClient, beginSql: readonly string[]): StatementQueue {
@@ -362,7 +426,7 @@ export class PostgresDatabase implements Database {
   }
 
   private async verifyServer(client: PoolClient): Promise<void> {
-    const role = await this.runSetup(client, () => this.serverWatch.identify(client))
+    const role = await this.runSetup(client, () => this.serverWatch.identify(client, this.source.hasSettings))
     if (this.source.isRefusingSettings) this.enterPoolerMode('it rejects startup settings')
     if (role === 'primary') {
       // The facts are those of the last primary, so they say nothing about a connection to a standby.

@@ -6,7 +6,14 @@ import { requestBytes, Transfers } from '../../shared/transfers.ts'
 import { BinaryArray } from './binary-array.ts'
 import type { BinaryColumns } from './binary-rows.ts'
 import { type ClassifiedError, classifyError, type Stage, timedOut } from './errors.ts'
-import { type Callback, canReadBinary, type DriverQuery, type DriverResult, sendPipeline } from './pipeline.ts'
+import {
+  type Callback,
+  canReadBinary,
+  type DriverQuery,
+  type DriverResult,
+  sendBehind,
+  sendPipeline,
+} from './pipeline.ts'
 import type { Wiring } from './wiring.ts'
 
 /** A statement to send. It is prepared on the server unless `isOnce` is set. */
@@ -136,6 +143,12 @@ export class Exchange {
   sendAll(client: PoolClient, queries: readonly DriverQuery[], stage: Stage): Promise<readonly DriverResult[]> {
     // The parameters of a pipeline are too small to extend its timeout.
     return this.roundTrip(client, [], stage, (onReply) => sendPipeline(client, queries, COLUMN_TYPES, onReply))
+  }
+
+  /** Sends a statement with primitive values behind the one in flight. Rejects with StatementFailure. */
+  async sendBehind(client: PoolClient, statement: Prepared, values: readonly unknown[]): Promise<void> {
+    const query = { text: statement.text, name: preparedName(statement), values: [...values] }
+    await this.roundTrip(client, [], 'statement', (onReply) => sendBehind(client, query, COLUMN_TYPES, onReply))
   }
 
   private roundTrip<Result>(

@@ -52,6 +52,25 @@ export function canPipeline(client: PoolClient, queries: readonly DriverQuery[])
   return values.every(isPrimitive) && requestBytes(values) <= PARAMETER_BYTES_MAX
 }
 
+/** `readyForQuery` is private to the driver. If it is missing, no query is sent behind another. */
+const isReady = (client: PoolClient): unknown => (client as { readyForQuery?: unknown }).readyForQuery
+
+/**
+ * Calls `sendFirst`, which starts one query, and then `sendNext`. Their messages share a packet. `isInFlight` says whether
+ * the driver has written the first query. After an error, for example, it waits until the server is ready again.
+ */
+export function sendInOrder<T>(client: PoolClient, sendFirst: () => T, sendNext: (isInFlight: boolean) => void): T {
+  const stream = acceptsCustomQueries(client) && isReady(client) === true ? client.connection.stream : null
+  stream?.cork?.()
+  try {
+    const first = sendFirst()
+    sendNext(stream !== null && isReady(client) === false)
+    return first
+  } finally {
+    stream?.uncork?.()
+  }
+}
+
 /** The driver's list of prepared statements is private, so pipelines use their own list and their own names. */
 const preparedByClient = new WeakMap<PoolClient, Set<string>>()
 const nameOf = ({ name }: DriverQuery): string => (name === undefined ? '' : `${name}_p`)
@@ -108,6 +127,27 @@ export function sendPipeline(
   types: CustomTypesConfig,
   callback: Callback<readonly DriverResult[]>,
 ): void {
+  // With a callback, `query` does not return a promise.
+  void client.query(pipelineOf(client, queries, types) as DriverQuery, callback as Callback<unknown>)
+}
+
+/**
+ * Sends a query while another is in flight (see `sendInOrder`). Each has its own Sync message, so each commits or fails
+ * alone. The driver would wait for the first reply before it writes, so here it only gets to read the second reply.
+ */
+export function sendBehind(
+  client: PoolClient,
+  query: DriverQuery,
+  types: CustomTypesConfig,
+  callback: Callback<unknown>,
+): void {
+  const pipeline = pipelineOf(client, [query], types)
+  pipeline.submit(client.connection)
+  const reader: CustomQuery = { ...pipeline, submit: () => {} }
+  void client.query(reader as DriverQuery, callback)
+}
+
+function pipelineOf(client: PoolClient, queries: readonly DriverQuery[], types: CustomTypesConfig): CustomQuery {
   const prepared = preparedByClient.get(client) ?? new Set<string>()
   preparedByClient.set(client, prepared)
   const names = queries.map(nameOf)
@@ -117,7 +157,7 @@ export function sendPipeline(
   const binaryColumns = queries[0]?.binaryColumns
   let failure: Error | null = null
   // This is not a class, because tracing libraries may copy a query with the spread operator.
-  const pipeline: CustomQuery = {
+  return {
     text: queries.map(({ text }) => text).join(';\n'),
     submit(connection) {
       if (binaryColumns !== undefined) readRows(connection, binaryColumns, (fields) => rows.push(parseRow(fields)))
@@ -150,6 +190,4 @@ export function sendPipeline(
       this.callback?.(failure, results)
     },
   }
-  // With a callback, `query` does not return a promise.
-  void client.query(pipeline as DriverQuery, callback as Callback<unknown>)
 }

@@ -46,16 +46,29 @@ const SETTINGS = `current_setting('server_version') AS version,
  * When one server process crashes, all except the postmaster restart, and unflushed commits may be lost. The start time
  * does not change, but PostgreSQL 15 and later reset their statistics, which reveals the crash.
  */
-export const REPORT = `SELECT ${SETTINGS},
+const REPORT = `SELECT ${SETTINGS},
   (SELECT system_identifier::text FROM pg_catalog.pg_control_system()) AS system_id,
   CASE WHEN pg_is_in_recovery() THEN '' ELSE left(pg_walfile_name(pg_current_wal_lsn()), 8) END AS timeline,
   CASE WHEN current_setting('server_version_num')::int4 >= 150000
     THEN (SELECT stats_reset::text FROM pg_catalog.pg_stat_bgwriter) END AS statistics_since`
 
 /** The fallback for managed services that restrict these functions. A failover still changes the start time. */
-export const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS statistics_since`
+const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS statistics_since`
 
-/** Parses a row of `REPORT` or `SHORT_REPORT`. Non-text columns are already decoded by `exchange.ts`. */
+/**
+ * Makes the session compress large values with LZ4, unless the server lacks it or an administrator has chosen a method.
+ * A column option would need a table lock, and its dump would fail to restore on a server without LZ4. A pooler that has
+ * dropped `plan_cache_mode` may share the session with other clients.
+ */
+const USE_LZ4 = `(SELECT set_config(name, 'lz4', false) FROM pg_catalog.pg_settings
+  WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)
+    AND current_setting('plan_cache_mode') = 'force_generic_plan') AS compression`
+
+/** The queries to try in turn, until the server permits one. Choosing LZ4 here saves each connection a round trip. */
+export const reportQueries = (hasSettings: boolean): readonly string[] =>
+  [REPORT, SHORT_REPORT].flatMap((report) => (hasSettings ? [`${report}, ${USE_LZ4}`, report] : [report]))
+
+/** Parses the row of a report. Non-text columns are already decoded by `exchange.ts`. */
 export function readReport(row: unknown): ServerReport {
   const fields = (typeof row === 'object' && row !== null ? row : {}) as Readonly<Record<string, unknown>>
   const text = (name: string): string => String(fields[name] ?? '')

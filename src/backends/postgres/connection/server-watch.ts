@@ -8,7 +8,7 @@ import type { Clock } from '../../../core/clock.ts'
 import type { Changes } from '../../shared/server-changes.ts'
 import { sqlStateOf } from './errors.ts'
 import { type Exchange, StatementFailure } from './exchange.ts'
-import { checkServer, REPORT, readReport, type ServerFacts, type ServerReport, SHORT_REPORT } from './server-facts.ts'
+import { checkServer, readReport, reportQueries, type ServerFacts, type ServerReport } from './server-facts.ts'
 import type { SettingsCheck } from './settings-check.ts'
 
 /** The recheck interval behind a pooler, which can silently route an existing connection to another server. */
@@ -40,7 +40,7 @@ export class ServerWatch {
   private readonly reports = new WeakMap<PoolClient, ServerReport>()
   private report: ServerReport | undefined
   private reportedAt = 0
-  private isReportShort = false
+  private readonly rejectedQueries = new Set<string>()
   private isCrashSuspected = false
   private changesSeen = 0
 
@@ -74,25 +74,25 @@ export class ServerWatch {
 
   /**
    * Identifies the connection's server. Rejects with StatementFailure, or with UNSUPPORTED for an unsupported server.
+   * `hasSettings` says whether Holdfast may configure the session.
    */
-  async identify(client: PoolClient): Promise<'primary' | 'standby'> {
-    const report = readReport((await this.queryReport(client)).rows[0])
+  async identify(client: PoolClient, hasSettings: boolean): Promise<'primary' | 'standby'> {
+    const report = readReport((await this.queryReport(client, hasSettings)).rows[0])
     checkServer(report, this.options.server)
     if (report.isStandby) return 'standby'
     this.reports.set(client, this.accept(report))
     return 'primary'
   }
 
-  private async queryReport(client: PoolClient): Promise<QueryResult> {
-    const { exchange } = this.options
-    if (this.isReportShort) return exchange.command(client, SHORT_REPORT, 'transaction')
+  private async queryReport(client: PoolClient, hasSettings: boolean): Promise<QueryResult> {
+    const [query = '', fallback] = reportQueries(hasSettings).filter((each) => !this.rejectedQueries.has(each))
     try {
-      return await exchange.command(client, REPORT, 'transaction')
+      return await this.options.exchange.command(client, query, 'transaction')
     } catch (thrown) {
-      if (!(thrown instanceof StatementFailure) || !NO_FULL_REPORT.has(sqlStateOf(thrown.classified.error)))
-        throw thrown
-      this.isReportShort = true
-      return exchange.command(client, SHORT_REPORT, 'transaction')
+      const isRejected = thrown instanceof StatementFailure && NO_FULL_REPORT.has(sqlStateOf(thrown.classified.error))
+      if (!isRejected || fallback === undefined) throw thrown
+      this.rejectedQueries.add(query)
+      return this.queryReport(client, hasSettings)
     }
   }
 

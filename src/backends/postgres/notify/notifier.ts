@@ -4,7 +4,7 @@
  * after a quiet period is announced immediately. A lost notification only adds latency, because workers also poll.
  */
 import type { Clock, TimerHandle, Timers } from '../../../core/clock.ts'
-import type { Database, Prepared } from '../connection/database.ts'
+import type { Database, Prepared, SendBehind } from '../connection/database.ts'
 import { CANCELLED, payloadOf } from './channel.ts'
 
 const SEND_INTERVAL_MS = 10
@@ -39,6 +39,8 @@ export class Notifier {
   private timer: TimerHandle = null
   private isScheduled = false
   private isSending = false
+  /** Unlike `isSending`, this delays no other notification, because the insert in front may wait for a lock. */
+  private isSendingEarly = false
   private isClosed = false
 
   constructor(private readonly options: NotifierOptions) {}
@@ -53,6 +55,27 @@ export class Notifier {
     this.requestedAt = this.options.clock.monotonic()
     this.queues.add(queue)
     this.scheduleSend()
+  }
+
+  /**
+   * Notifies behind an insert that is in flight, but only after a quiet period, when `notify` would not wait either. If it
+   * does, it returns a function to call in place of `notify` once that insert has stored the jobs.
+   */
+  notifyEarly(queue: string, sendBehind: SendBehind): (() => void) | undefined {
+    const { channel, clock } = this.options
+    const isBusy = this.isScheduled || this.isSending || this.isSendingEarly
+    if (this.isClosed || isBusy || clock.monotonic() - this.requestedAt < QUIET_MS) return undefined
+    this.isSendingEarly = true
+    const sent = sendBehind(NOTIFY, [channel, payloadOf(new Set([queue]))]).finally(() => {
+      this.isSendingEarly = false
+    })
+    return () => {
+      this.requestedAt = clock.monotonic()
+      this.sentAt = this.requestedAt
+      void sent.then((hasSucceeded) => {
+        if (!hasSucceeded) this.notify(queue)
+      })
+    }
   }
 
   /** Sends these entries in one notification. It does not wait for the interval, because peers act on it at once. */

@@ -6,6 +6,7 @@
 import type { JobDefinition } from '../../../core/job.ts'
 import type { TimeAndRandom } from '../../../core/random.ts'
 import type { CancelListener, HintListener, HintSubscription, PeerGroup } from '../../backend.ts'
+import type { SendBehind } from '../connection/database.ts'
 import { markOf } from './channel.ts'
 import type { Notifier } from './notifier.ts'
 import { Responder } from './responder.ts'
@@ -29,7 +30,7 @@ interface Subscriber {
 
 export interface WakeOptions extends TimeAndRandom {
   /** Notifies other processes, or null if notifications are disabled. */
-  readonly notifier: Pick<Notifier, 'notify' | 'notifyTogether' | 'notifyCancelled' | 'close'> | null
+  readonly notifier: Pick<Notifier, 'notify' | 'notifyEarly' | 'notifyTogether' | 'notifyCancelled' | 'close'> | null
   /** Receives notifications from other processes, or null if listening is disabled. */
   readonly listener: { readonly isReliable: boolean; start(): void; close(): Promise<void> } | null
 }
@@ -91,16 +92,33 @@ export class Wake {
 
   /** Announces that this process made jobs ready in the queue. null means any queue. See `Notifier.notify`. */
   ready(queue: string | null, enqueueStartedAt?: number): void {
-    const mark = queue === null ? null : markOf(queue)
-    const mayBeTopic = queue === null ? this.topics.size > 0 : this.topics.has(queue)
-    const isIdle = ({ isWanted, queues }: Subscriber) => isWanted && (mark === null || queues.has(mark))
-    const idle = mayBeTopic ? undefined : [...this.subscribers].find(isIdle)
-    if (idle !== undefined) {
-      idle.listener(queue)
-      return
+    if (!this.wakeHere(queue)) this.options.notifier?.notify(queue, enqueueStartedAt)
+  }
+
+  /** Like `ready`, for an insert that is in flight. See `Notifier.notifyEarly`. */
+  readySoon(queue: string, sendBehind: SendBehind): (() => void) | undefined {
+    if (this.idleWorkerFor(queue) !== undefined) return undefined
+    const confirm = this.options.notifier?.notifyEarly(queue, sendBehind)
+    if (confirm === undefined) return undefined
+    return () => {
+      confirm()
+      this.wakeHere(queue)
     }
-    this.wakeAll(mark === null ? null : [mark])
-    this.options.notifier?.notify(queue, enqueueStartedAt)
+  }
+
+  /** Wakes the workers of this process. Returns true if one was idle, so that other processes need no notification. */
+  private wakeHere(queue: string | null): boolean {
+    if (this.subscribers.size === 0) return false
+    const idle = this.idleWorkerFor(queue)
+    if (idle === undefined) this.wakeAll(queue === null ? null : [markOf(queue)])
+    else idle.listener(queue)
+    return idle !== undefined
+  }
+
+  private idleWorkerFor(queue: string | null): Subscriber | undefined {
+    const mayBeTopic = queue === null ? this.topics.size > 0 : this.topics.has(queue)
+    const isIdle = ({ isWanted, queues }: Subscriber) => isWanted && (queue === null || queues.has(markOf(queue)))
+    return mayBeTopic ? undefined : [...this.subscribers].find(isIdle)
   }
 
   /**

@@ -101,7 +101,7 @@ export function storeJobs(
   return jobs.some(hasRelations) ? atomically(() => storeWithRelations(jobs, isAdmitted)) : insertJobs(jobs, isAdmitted)
 }
 
-const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
+export const hasRelations = ({ after, children, steps }: JobDefinition): boolean =>
   after !== undefined || children !== undefined || steps !== undefined
 
 /**

@@ -9,6 +9,7 @@ import { JOB_FIELD_LIST, type Reply, type Request } from '../../../protocol/inde
 import { enqueue } from '../../../sql/jobs/enqueue.ts'
 import { createdAs, enqueueRow } from '../../../sql/jobs/enqueue-row.ts'
 import { type Plan, read } from '../../../sql/plan.ts'
+import type { OnRequest } from '../../connection/database.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
 import type { Runner } from '../../runner.ts'
 
@@ -18,16 +19,16 @@ type Enqueued = Reply<'job.enqueue'>
 const INVALID_TEXT_REPRESENTATION = '22P02'
 const UNIQUE_VIOLATION = '23505'
 
-export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqueued> {
-  if (request.resend !== false || !areUniform(request.jobs)) return runSharedPlan(runner, request)
+export async function runEnqueue(runner: Runner, request: Enqueue, onRequest?: OnRequest): Promise<Enqueued> {
+  if (request.resend !== false || !areUniform(request.jobs)) return runSharedPlan(runner, request, onRequest)
   try {
-    const added = await runner.run(() => addUniform(request.jobs))
-    return added ?? (await runSharedPlan(runner, request))
+    const added = await runner.run(() => addUniform(request.jobs), false, undefined, onRequest)
+    return added ?? (await runSharedPlan(runner, request, onRequest))
   } catch (error) {
-    if (isInvalidJson(error)) return runSharedPlan(runner, request)
+    if (isInvalidJson(error)) return runSharedPlan(runner, request, onRequest)
     // Nothing was written. An id already exists, so this is a resend although `resend` is false.
     // @guard postgres-batch-deduplicates-id
-    if (sqlStateOf(error) === UNIQUE_VIOLATION) return runSharedPlan(runner, { ...request, resend: true })
+    if (sqlStateOf(error) === UNIQUE_VIOLATION) return runSharedPlan(runner, { ...request, resend: true }, onRequest)
     throw error
   }
 }
@@ -36,14 +37,14 @@ export async function runEnqueue(runner: Runner, request: Enqueue): Promise<Enqu
  * Runs the shared plan. Only a resend can insert a duplicate that must be rolled back, so only a resend uses a
  * transaction.
  */
-async function runSharedPlan(runner: Runner, request: Enqueue): Promise<Enqueued> {
+async function runSharedPlan(runner: Runner, request: Enqueue, onRequest?: OnRequest): Promise<Enqueued> {
   const isAtomic = request.resend !== false
   try {
-    return await runner.run(() => enqueue(request), isAtomic, request.lockWaitMs)
+    return await runner.run(() => enqueue(request), isAtomic, request.lockWaitMs, onRequest)
   } catch (error) {
     const withBytePayloads = isInvalidJson(error) ? invalidJsonAsBytes(request) : null
     if (withBytePayloads === null) throw error
-    return runner.run(() => enqueue(withBytePayloads), isAtomic, request.lockWaitMs)
+    return runner.run(() => enqueue(withBytePayloads), isAtomic, request.lockWaitMs, onRequest)
   }
 }
 
