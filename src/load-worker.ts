@@ -32,9 +32,12 @@ function retain(code: WorkerCode): WorkerCode {
   return code
 }
 
-/** Returns null if the code can only be imported. */
+/**
+ * Returns null if the code can only be imported. It ignores `canRequireWorkerCode`, which `connect()` has applied: a
+ * client from `connectWith()` runs in virtual time, and that would not wait for an import.
+ */
 export function requireWorkerCode(): WorkerCode | null {
-  if (loaded !== null || !canRequireWorkerCode()) return loaded
+  if (loaded !== null) return loaded
   const code = tryRequire(importCode)
   // A loader that was registered at run time may have returned a second copy.
   return code?.HoldfastError === HoldfastError ? retain(code) : null

@@ -42,6 +42,15 @@ test('a producer loads neither the worker nor its libraries, and hf.worker() loa
   })
 })
 
+test('without connect(), the worker loads synchronously even with a preload, because virtual time cannot wait', async () => {
+  const script = `
+    import { requireWorkerCode } from '#dist/src/load-worker.js'
+    console.log(typeof requireWorkerCode()?.Runtime)`
+  const args = ['--require=node:os', '--input-type=module', '--eval', script]
+  const { stdout, stderr } = await startNode(args, { cwd: ROOT }).ended
+  expect(stdout.trim(), stderr).toBe('function')
+})
+
 test('the first warning of a producer has the same fields if pino cannot be loaded', async () => {
   const { stderr } = await run(`
     import libraries from '#dist/src/core/libraries.cjs'
