@@ -330,7 +330,7 @@ export async function openClient(platform: Platform): Promise<Holdfast> {
   const backend =
     codec === undefined
       ? platform.backend
-      : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec, warn, platform.clock)
+      : (await import('./codec/codec-backend.ts')).withCodec(platform.backend, codec, warn)
   const services = createServices({ ...platform, backend }, platform.backend)
   const client = createClient(services)
   registerInternals(client, services)

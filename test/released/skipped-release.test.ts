@@ -5,7 +5,6 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { CHAOS_STORES } from '../chaos/stores.ts'
 import { BlobFolder, large } from '../conformance/blobs/blob-folder.ts'
 import { keyed } from '../conformance/codec/workload.ts'
-import { retryUntil } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
 import { describeBatchLeases } from './batch-lease.suite.ts'
 import { useRelease } from './use-release.ts'
@@ -67,26 +66,5 @@ describe('release 0.7.0 and the current build', () => {
     for (const { id } of jobs) await hf.retryNow(id)
     await work()
     expect(seen).toEqual([large('a'), large('a')])
-  })
-
-  test.each(Object.entries(CHAOS_STORES))('errors stay readable for a live earlier worker on %s', async (_, open) => {
-    const store = await open()
-    onTestFinished(() => store.stop())
-    const previous: typeof current = await import(join(previousDist(), 'src/index.js'))
-    const old = await previous.connect(store.url, { ...keyed(1), logger: silent })
-    onTestFinished(() => old.close())
-    await old.worker({ handlers: [previous.handle(previous.defineJob('other'), () => null)], queues: ['other'] })
-    const hf = await current.connect(store.url, { ...keyed(1), logger: silent })
-    onTestFinished(() => hf.close())
-    await retryUntil(async () => (await hf.workers())[0], 'the earlier worker has registered')
-
-    const { id } = await hf.enqueue('order', null)
-    const decline = () => Promise.reject(new current.PermanentError('declined'))
-    const handler = current.handle(current.defineJob('order'), (_input, ctx) =>
-      ctx.step('pay', decline, { retry: current.retry.none() }).catch(decline),
-    )
-    await hf.runUntilEmpty({ handlers: [handler] })
-    expect((await old.get(id))?.lastFailure?.message).toBe('declined')
-    expect((await old.steps(id))[0]?.failure?.message).toBe('declined')
   })
 })

@@ -1,4 +1,4 @@
-/** The start gates that belong to no feature. `worker/services.ts` puts them in order with the gates of features. */
+/** The start gates of the attempt itself. `worker/services.ts` puts them in order with the gates of features. */
 import { decodeValue } from '../../backends/codec.ts'
 import type { Ack } from '../../backends/protocol/index.ts'
 import { isUnreadableError, isWrapped, unreadableError } from '../../backends/value/envelope.ts'

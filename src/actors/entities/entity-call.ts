@@ -191,7 +191,7 @@ export class EntityCall extends HandlerCall {
     const { address, header } = this.#loaded
     const isDeletion = [DELETE_MESSAGE, ERASE_MESSAGE, IDLE_TIMER].includes(address.message)
     const promises = new PromiseRuns(isDeletion ? [] : (header.tasks ?? []), now)
-    if (header.tasks !== undefined) await promises.read(job, address.task?.id, entities)
+    if (header.tasks !== undefined) await promises.read(job, address.task?.id, entities.reader)
     const head = positionOf(this.#loaded, timer, promises)
     const order = await readOrder(this.#loaded, head, promises, entities.reader)
     // Every run of a handler with steps must start from the same state, even if a 0.7.0 worker let it overtake a timer.

@@ -6,7 +6,6 @@ import type { EntityMessage, JobId } from '../../core/job.ts'
 import { type FailureHooks, originOf } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
-import { earlierWorkerCheck } from '../kernel/earlier-workers.ts'
 import { batchedWrites } from '../kernel/merger.ts'
 import type { MeterSwitch } from '../kernel/meter.ts'
 import type { Commit, PrepareMessage } from './commit.ts'
@@ -64,7 +63,6 @@ export class EntityService {
   readonly postponements: Postponements
   readonly reader: SequenceReader
   readonly heldMessages: HeldMessages
-  readonly hasEarlierWorkers: () => Promise<boolean>
   readonly eraseJobs: EraseJobs
   readonly #services: Services
   readonly #pendingCommits = new WeakMap<CompletionEffects, PendingCommit>()
@@ -83,7 +81,6 @@ export class EntityService {
     this.postponements = new Postponements(services)
     this.reader = new SequenceReader(services.backend)
     this.heldMessages = new HeldMessages(services.clock, services.timers)
-    this.hasEarlierWorkers = earlierWorkerCheck((type, request) => services.backend.ask(type, request), services.clock)
   }
 
   async #readRecords(queries: readonly EntityAddress[]): Promise<Records> {

@@ -32,13 +32,7 @@ interface Run {
 /** `suspended` means that the promise has started and waits on purpose, so its time counts. */
 type Status = Run | 'waiting' | 'suspended' | 'finished'
 
-export interface RunSources {
-  readonly reader: SequenceReader
-  /** Workers before 0.8.0 do not mark the start of a promise. */
-  readonly hasEarlierWorkers: () => Promise<boolean>
-}
-
-async function statusOf(job: StoredJob, now: number, { reader, hasEarlierWorkers }: RunSources): Promise<Status> {
+async function statusOf(job: StoredJob, now: number, reader: SequenceReader): Promise<Status> {
   const { state, progress, leaseExpiresAt } = job
   if (isTerminal(state)) return 'finished'
   const marker = progress === null ? null : decodeValue(progress)
@@ -50,7 +44,7 @@ async function statusOf(job: StoredJob, now: number, { reader, hasEarlierWorkers
     return job.runAt - job.updatedAt > 2 * CATCH_UP_MS ? 'suspended' : 'waiting'
   }
   if (state !== 'running' || (leaseExpiresAt ?? now) < now) return 'waiting'
-  if (progress === null && !(await hasEarlierWorkers())) return 'waiting'
+  if (progress === null) return 'waiting'
   const claimedAt = job.startedAt ?? now
   // The promise's own progress replaces the marker, so this may be a restart.
   if (!isStartMarker(marker)) return { startedAt: claimedAt, isRestart: true }
@@ -91,14 +85,13 @@ export class PromiseRuns {
   }
 
   /** `finishedTask` is the task whose result `head` carries. A machine with one promise then needs no read. */
-  async read(head: ClaimedJob, finishedTask: JobId | undefined, sources: RunSources): Promise<void> {
-    const { reader } = sources
+  async read(head: ClaimedJob, finishedTask: JobId | undefined, reader: SequenceReader): Promise<void> {
     const ids = [...this.#starts.keys()].filter((id): id is JobId => id !== finishedTask)
     const states = await reader.states(head.queue, ids)
     for (const [index, id] of ids.entries())
       this.#statuses.set(id, states[index] === 'queued' || states[index] === 'retry_wait' ? 'waiting' : 'finished')
     const started = ids.filter((_, index) => states[index] === 'running' || states[index] === 'scheduled')
-    for await (const job of reader.jobs(started)) this.#statuses.set(job.id, await statusOf(job, this.now, sources))
+    for await (const job of reader.jobs(started)) this.#statuses.set(job.id, await statusOf(job, this.now, reader))
     if (!ids.some((id) => this.#mayHaveLateMessages(id))) return
     const waiting = await reader.waitingMessages(head)
     this.#messages = waiting.filter(({ address }) => this.#starts.has(address.task?.id ?? address.sentByTask))

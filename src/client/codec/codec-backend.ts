@@ -3,26 +3,20 @@
  * reply. The rest of the engine and the handler threads see plain values, and the store never does.
  */
 
-import { earlierWorkerCheck } from '../../actors/kernel/earlier-workers.ts'
 import type { Backend } from '../../backends/backend.ts'
 import type { MessageType, Reply, Request } from '../../backends/protocol/index.ts'
 import type { TransactionalEnqueue } from '../../backends/transactional.ts'
 import { blobRefOf } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unwrapPayload, wrapPayload } from '../../backends/value/envelope.ts'
-import type { Clock } from '../../core/clock.ts'
-import type { Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { Codec } from '../../core/values/codec.ts'
 import { warnOnce } from '../../core/warnings.ts'
-import { storesError } from './earlier-workers.ts'
 import { MESSAGE_VALUES, type MessageValues, mapDefinition, mapField } from './message-values.ts'
 import type { Transform } from './stored-errors.ts'
 
-export function withCodec(backend: Backend, codec: Codec, warn: Warn, clock: Clock): Backend {
-  const hasEarlierWorker = earlierWorkerCheck((type, request) => backend.call(type, request), clock)
+export function withCodec(backend: Backend, codec: Codec, warn: Warn): Backend {
   const checkInputs = plainInputCheck(warn)
   const wrap: Transform = (payload) => wrapPayload(payload, codec)
-  const wrapValues: Transform = Object.assign((payload: Payload) => wrap(payload), { skipsErrors: true } as const)
   const unwrap: Transform = (payload) => unwrapPayload(payload, codec)
   return {
     name: backend.name,
@@ -37,8 +31,7 @@ export function withCodec(backend: Backend, codec: Codec, warn: Warn, clock: Clo
     transactional: backend.transactional && transactionalWithCodec(backend.transactional, codec, wrap),
     async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
       const values: MessageValues<T> = MESSAGE_VALUES[type]
-      const skipsErrors = storesError(type, request) && (await hasEarlierWorker())
-      const reply = await backend.call(type, values.request?.(request, skipsErrors ? wrapValues : wrap) ?? request)
+      const reply = await backend.call(type, values.request?.(request, wrap) ?? request)
       if (type === 'job.ackAndClaim') checkInputs(reply as Reply<'job.ackAndClaim'>)
       return values.reply?.(reply, unwrap) ?? reply
     },

@@ -80,8 +80,6 @@ interface Step {
   readonly value: Payload
 }
 
-export const isFailedStep = (step: Step): boolean => step.value === '' && headOf(step).failure !== undefined
-
 /** A failed step has no value, so its failure moves there. It is then encoded, copied and checked like any result. */
 export function moveFailureToValue<Item extends Step>(step: Item, wrap: Transform): Item {
   if (step.value !== '' || wrap.skipsErrors) return step
