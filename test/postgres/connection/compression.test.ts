@@ -64,3 +64,12 @@ it('changes no session that the application may share', async () => {
   expect(await usesLz4(server.urlOf({ port: pooler.port }))).toBe(false)
   expect(await usesLz4(server.urlOf({ parameters: { pooler: 'transaction' } }))).toBe(false)
 })
+
+it("does not mistake a role's defaults for its own settings behind a pooler", async () => {
+  await server.query('CREATE ROLE tuned LOGIN; ALTER ROLE tuned SET plan_cache_mode = force_generic_plan')
+  const pooler = await startSessionPooler(server.port)
+  onTestFinished(() => pooler.close())
+  const pooled = { port: pooler.port, user: 'tuned' }
+  expect(await usesLz4(server.urlOf(pooled))).toBe(false)
+  expect(await usesLz4(server.urlOf({ ...pooled, parameters: { pooler: 'session' } }))).toBe(hasLz4)
+})

@@ -10,10 +10,12 @@ import type { JobDefinition } from '#dist/src/core/job.js'
 import { eventually, gate, within } from '../../support/event.ts'
 import { definition, stored } from '../../support/protocol.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
+import { startSessionPooler } from '../../support/servers/session-pooler.ts'
 import { open, statement } from '../opening.ts'
 import { openBackend } from '../support.ts'
 
-const limits = { connectMs: 60_000, statementMs: 60_000, lockMs: 60_000, answerMs: 60_000 }
+const limits = { connectMs: 60_000, statementMs: 60_000, lockMs: 60_000, idleMs: 60_000, answerMs: 60_000 }
+const patient = { limits, openDeadlineMs: 60_000 }
 let server: PostgresServer
 let now = 0
 
@@ -42,7 +44,7 @@ async function pause(ms = 20): Promise<void> {
 }
 
 async function openProducer(url = server.url): Promise<PostgresBackend> {
-  const backend = await openBackend(url, 'default', { clock: { now: Date.now, monotonic: () => now }, limits })
+  const backend = await openBackend(url, 'default', { clock: { now: Date.now, monotonic: () => now }, ...patient })
   onTestFinished(() => backend.close())
   return backend
 }
@@ -109,6 +111,14 @@ it('notifies after the reply behind a transaction pooler', async () => {
   expect(counts()).toEqual({ early: 0, late: 1 })
 })
 
+it('notifies after the reply if a pooler drops the settings, even if the role has the same defaults', async () => {
+  await session('CREATE ROLE tuned LOGIN SUPERUSER; ALTER ROLE tuned SET plan_cache_mode = force_generic_plan')
+  const pooler = await startSessionPooler(server.port)
+  onTestFinished(() => pooler.close())
+  await enqueue(await openProducer(server.urlOf({ port: pooler.port, user: 'tuned' })))
+  expect(counts()).toEqual({ early: 0, late: 1 })
+})
+
 it('notifies after the reply if the driver does not write the insert at once', async () => {
   const backend = await openProducer()
   const { query } = Client.prototype
@@ -129,7 +139,7 @@ it('stores the job if the notification fails', async () => {
 })
 
 it('commits and answers a statement while the one behind it waits, and survives the loss of that connection', async () => {
-  const db = await open(server.urlOf({ parameters: { connections: '1' } }), { limits })
+  const db = await open(server.urlOf({ parameters: { connections: '1' } }), patient)
   await session('CREATE TABLE sent (pid integer); SELECT pg_advisory_lock(1)')
   let follower: Promise<boolean> | undefined
   await db.query(statement('INSERT INTO sent VALUES (pg_backend_pid())'), [], 'object', (sendBehind) => {

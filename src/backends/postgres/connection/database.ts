@@ -213,8 +213,7 @@ export class PostgresDatabase implements Database {
    * Holdfast's own session settings prove that there is no such pooler.
    */
   private get canSendBehind(): boolean {
-    const hasOwnSessions = this.source.hasSettings && hasExpectedPlanMode(this.serverWatch.facts.planCacheMode)
-    return hasOwnSessions && !this.isPooled && !this.exchange.isLinkSlow
+    return this.serverWatch.hasOwnSessions && !this.isPooled && !this.exchange.isLinkSlow
   }
 
   /** Resolves with the reply to `send`. The connection stays borrowed until the statement behind it has ended too. */

@@ -20,6 +20,8 @@ export interface ServerFacts {
 export interface ServerReport {
   readonly versionNumber: number
   readonly isStandby: boolean
+  /** Whether the session has received Holdfast's settings, so that no other client shares it. */
+  readonly isOwnSession: boolean
   /** Changes after a failover, a restart or a timeline switch. */
   readonly identity: string
   /** Changes after a failover or a recovery to an earlier time, but not after a restart. */
@@ -56,17 +58,23 @@ const REPORT = `SELECT ${SETTINGS},
 const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS statistics_since`
 
 /**
- * Makes the session compress large values with LZ4, unless the server lacks it or an administrator has chosen a method.
- * A column option would need a table lock, and its dump would fail to restore on a server without LZ4. A pooler that has
- * dropped `plan_cache_mode` may share the session with other clients.
+ * Checks that Holdfast's settings have reached the session. A pooler that has dropped them may share the session with
+ * other clients. The value of a setting proves nothing, because the role or the database may have the same default.
+ *
+ * An own session then compresses large values with LZ4, unless the server lacks it or an administrator has chosen a
+ * method. A column option would need a table lock, and its dump would fail to restore on a server without LZ4.
  */
-const USE_LZ4 = `(SELECT set_config(name, 'lz4', false) FROM pg_catalog.pg_settings
-  WHERE name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)
-    AND current_setting('plan_cache_mode') = 'force_generic_plan') AS compression`
+const SESSION_SETUP = `is_own_session,
+  CASE WHEN is_own_session AND may_use_lz4 THEN set_config('default_toast_compression', 'lz4', false) END AS compression
+  FROM (
+    SELECT bool_or(name = 'plan_cache_mode' AND source IN ('client', 'session')) AS is_own_session,
+      bool_or(name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)) AS may_use_lz4
+    FROM pg_catalog.pg_settings
+  ) AS settings`
 
 /** The queries to try in turn, until the server permits one. Choosing LZ4 here saves each connection a round trip. */
 export const reportQueries = (hasSettings: boolean): readonly string[] =>
-  [REPORT, SHORT_REPORT].flatMap((report) => (hasSettings ? [`${report}, ${USE_LZ4}`, report] : [report]))
+  [REPORT, SHORT_REPORT].flatMap((report) => (hasSettings ? [`${report}, ${SESSION_SETUP}`, report] : [report]))
 
 /** Parses the row of a report. Non-text columns are already decoded by `exchange.ts`. */
 export function readReport(row: unknown): ServerReport {
@@ -75,6 +83,7 @@ export function readReport(row: unknown): ServerReport {
   return {
     versionNumber: Number(text('version_number')),
     isStandby: fields.is_standby === true,
+    isOwnSession: fields.is_own_session === true,
     identity: ['system_id', 'timeline', 'started_at', 'statistics_since'].map(text).join(' '),
     history: ['system_id', 'timeline'].map(text).join(' '),
     facts: {

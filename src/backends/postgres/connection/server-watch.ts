@@ -50,6 +50,10 @@ export class ServerWatch {
     return this.report?.facts ?? DEFAULT_FACTS
   }
 
+  get hasOwnSessions(): boolean {
+    return this.report?.isOwnSession === true
+  }
+
   /** The number of failovers and restarts detected. */
   get changeCount(): number {
     return this.changesSeen
