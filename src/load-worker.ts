@@ -5,7 +5,7 @@
  */
 import { isMainThread } from 'node:worker_threads'
 import { HoldfastError } from './core/errors.ts'
-import libraries from './core/libraries.cts'
+import { loadPino, loadXState } from './core/load-library.ts'
 import { nodeFlags } from './core/node-flags.ts'
 import { requirableSpecifier, tryRequire } from './worker-file.ts'
 
@@ -26,8 +26,8 @@ export const canRequireWorkerCode = (): boolean =>
 
 function retain(code: WorkerCode): WorkerCode {
   // A running worker must not need a file that a deployment may have deleted.
-  libraries.loadPino()
-  libraries.loadXState()
+  loadPino()
+  loadXState()
   loaded = code
   return code
 }

@@ -6,7 +6,7 @@
 
 import type { JobState } from './job.ts'
 import { lazyObject } from './lazy-object.ts'
-import libraries from './libraries.cts'
+import { loadXState } from './load-library.ts'
 import type { JobEventType, JobMachine, MachineState } from './machine-shape.ts'
 
 export type TransitionTable = Readonly<Record<MachineState, Readonly<Partial<Record<JobEventType, JobState>>>>>
@@ -44,8 +44,7 @@ const CONFIG: LifecycleConfig = {
 }
 
 function createMachine(): object {
-  const machine = libraries
-    .loadXState()
+  const machine = loadXState()
     .setup({})
     .createMachine(CONFIG as never)
   // State nodes, and the snapshots that the bound methods create, must refer to the exported object.

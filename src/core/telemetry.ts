@@ -9,7 +9,7 @@ import { type ErrorCode, invalidArgument } from './errors.ts'
 import { toFailure } from './failure.ts'
 import type { Failure, JobState } from './job.ts'
 import type { LaneAlias } from './lane-aliases.ts'
-import libraries from './libraries.cts'
+import { loadPino } from './load-library.ts'
 import type { RateLimitedCode } from './warning-codes.ts'
 
 export type { Logger } from 'pino'
@@ -32,7 +32,7 @@ function parseLevel(requestedLevel: string = process.env.HOLDFAST_LOG || 'warn')
  */
 export function createLogger(requestedLevel?: string, destination?: { write(line: string): void }): Logger {
   const level = parseLevel(requestedLevel)
-  const pino = libraries.loadPino()
+  const pino = loadPino()
   return pino({ name: 'holdfast', level }, destination ?? pino.destination({ dest: 2, sync: true }))
 }
 

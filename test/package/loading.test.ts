@@ -1,9 +1,12 @@
 /** Tests which code a process loads, and that loading it late changes no behaviour. Each test needs a new process. */
+import { symlinkSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { expect, test } from 'vitest'
-import { startNode } from '../support/cli.ts'
+import { startNode, temporaryFolder } from '../support/cli.ts'
 
+const folder = temporaryFolder()
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 const PRELUDE = `
@@ -53,15 +56,17 @@ test('without connect(), the worker loads synchronously even with a preload, bec
 
 test('the first warning of a producer has the same fields if pino cannot be loaded', async () => {
   const { stderr } = await run(`
-    import libraries from '#dist/src/core/libraries.cjs'
+    import Module from 'node:module'
     import { defaultLogger } from '#dist/src/core/telemetry.js'
-    defaultLogger().warn({ code: 'SLOW' }, 'slow')
-    libraries.loadPino = () => { throw new Error('deleted') }
+    const load = Module.prototype.require
+    Module.prototype.require = () => { throw new Error('deleted') }
     defaultLogger().info({}, 'below the level')
     defaultLogger().warn({ code: 'SLOW' }, 'slow')
+    Module.prototype.require = load
+    defaultLogger().warn({ code: 'SLOW' }, 'slow')
     print(null)`)
-  const [withPino, ...others] = (stderr.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line))
-  expect(others).toEqual([{ ...withPino, msg: 'slow', time: expect.any(Number) }])
+  const [withoutPino, ...others] = (stderr.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line))
+  expect(others).toEqual([{ ...withoutPino, msg: 'slow', time: expect.any(Number) }])
 })
 
 test('jobMachine is an ordinary XState machine from its first use', async () => {
@@ -75,6 +80,25 @@ test('jobMachine is an ordinary XState machine from its first use', async () => 
       jobMachine.states.queued.machine === jobMachine,
     ])`)
   expect(printed).toEqual([true, true, true, true])
+})
+
+test('an ES module bundle without `require` runs a worker if the libraries are external', async () => {
+  const contents = `${PRELUDE}
+    await hf.worker({ handlers: [handle(job, () => jobMachine.id)] })
+    print(await (await hf.enqueue(job, 1)).result())
+    await hf.close()`
+  const outfile = join(folder, 'app.mjs')
+  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction')
+  await build({
+    stdin: { contents, resolveDir: ROOT },
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    external: ['pino', 'xstate', 'ioredis', 'pg', 'prom-client'],
+  })
+  const { stdout, stderr } = await startNode([outfile], { cwd: folder }).ended
+  expect(stdout, stderr).toBe('"job"\n')
 })
 
 test('a bundle with only definitions and errors omits the client', async () => {

@@ -8,7 +8,7 @@ import type { Ack } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { JobState } from '../../core/job.ts'
 import { jobMachine, nextState } from '../../core/job-machine.ts'
-import libraries from '../../core/libraries.cts'
+import { loadXState } from '../../core/load-library.ts'
 import type { JobEventType, JobInspection } from '../../core/machine-shape.ts'
 
 /** Receives the same events as the `inspect` callback of the Stately inspector, which can be passed directly. */
@@ -58,7 +58,7 @@ class MachineLifecycle implements Lifecycle {
 
   constructor(id: string, state: JobState, inspect: Inspect) {
     this.id = id
-    this.actor = libraries.loadXState().createActor(jobMachine, {
+    this.actor = loadXState().createActor(jobMachine, {
       id,
       snapshot: jobMachine.resolveState({ value: state }),
       inspect: (event) => inspect(event),
