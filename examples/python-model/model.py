@@ -1,5 +1,5 @@
 # model.py
-import json, os, sys, traceback
+import json, os, re, sys, traceback
 
 def load():  # replace with your model, such as whisper.load_model("turbo")
     return {"device": os.environ.get("CUDA_VISIBLE_DEVICES")}
@@ -14,8 +14,12 @@ replies = os.fdopen(3, "w")  # libraries print to stdout, so replies have their 
 def send(**reply):
     print(json.dumps(reply, allow_nan=False), file=replies, flush=True)
 
-def send_error(error):
-    send(error=f"{type(error).__name__}: {error}", traceback=traceback.format_exc()[-6000:])
+def is_fatal(error):  # after most CUDA errors, every later call in this process fails too
+    text = f"{type(error).__name__}: {error}".lower()
+    return bool(re.search("cuda|cublas|cudnn|cufft", text)) and "out of memory" not in text
+
+def send_error(error, fatal=False):
+    send(error=f"{type(error).__name__}: {error}", traceback=traceback.format_exc()[-6000:], fatal=fatal)
 
 try:
     model = load()
@@ -30,4 +34,4 @@ for line in sys.stdin.buffer:
     try:
         send(output=predict(model, data, request["options"]))
     except Exception as error:
-        send_error(error)
+        send_error(error, is_fatal(error))

@@ -30,12 +30,24 @@ export default function predict({ data, options = {} }, ctx) {
   return receive(ctx.context, (progress) => ctx.progress(progress).catch(() => {}))
 }
 
+// An uncaught exception ends this process and its Python. The promise never settles, so no other job starts here.
+function crash(error) {
+  process.nextTick(() => {
+    throw error
+  })
+  return new Promise(() => {})
+}
+
 // Always reads up to the result, even after an abort. Otherwise the next job would get this job's result.
 async function receive({ lines, exited }, onProgress) {
   for (let line = await lines.next(); !line.done; line = await lines.next()) {
     const reply = JSON.parse(line.value)
     if ('output' in reply) return reply.output
-    if ('error' in reply) throw Object.assign(new Error(reply.error), { stack: reply.traceback })
+    if ('error' in reply) {
+      const error = Object.assign(new Error(reply.error), { stack: reply.traceback })
+      if (reply.fatal) await crash(error)
+      throw error
+    }
     onProgress(reply.progress)
   }
   const [code, signal] = await exited

@@ -57,6 +57,8 @@ interface UntilEmptySteps {
 export interface WorkerService extends AttemptListener, ServiceStatus {
   /** The supervisor starts this actor before the worker registers, restarts it, and stops it after the worker has left. */
   readonly actor?: Child
+  /** Like `actor`, but it starts before the pool loads its modules, and stops after the pool. */
+  readonly earlyActor?: Child
   readonly untilEmpty?: UntilEmptySteps
 
   /** Called before any actor starts. */

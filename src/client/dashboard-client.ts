@@ -21,6 +21,7 @@ import { readStoreFindings } from '../findings/store.ts'
 import { type ScheduleInfo, toScheduleInfo } from '../schedules/schedule-info.ts'
 import { toRecords } from '../steps/checkpoint.ts'
 import type { Engine } from '../worker/engine.ts'
+import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import { type BulkClient, bulkCalls } from './bulk/bulk-client.ts'
 import { BulkRun } from './bulk/bulk-run.ts'
 import { polledCounts } from './cached-counts.ts'
@@ -68,6 +69,7 @@ export const dataSourceOf = (
   { backend, clock, bodyBytesMax, ...resuming }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
+  workers: async () => infosOf(await seenAndLoadingWorkers(backend)),
   entityAdmin: entityAdmin(calls, backend),
   replayOnce: (id, options) => replayOnce(id, options, { backend, clock, ...resuming }),
   bulk: (task) => new BulkRun(task, calls, { backend, clock, ...resuming }),

@@ -55,8 +55,9 @@ export function createMetrics(context: MetricsContext): Metrics {
 async function countWorkers(membership: Membership): Promise<WorkerCounts> {
   await membership.refresh()
   const { live, listed } = membership.counts
-  const stopping = Math.min(live, (await membership.list()).filter(({ isStopping }) => isStopping).length)
-  return { live: live - stopping, stopping, silent: listed - live }
+  const notClaiming = (await membership.list()).filter(({ isStopping }) => isStopping).slice(0, live)
+  const stopping = notClaiming.filter(({ isLoading }) => !isLoading).length
+  return { live: live - notClaiming.length, stopping, silent: listed - live }
 }
 
 /** Counts the ready jobs of the paused and limited keys on the first page of each queue's keys. */

@@ -36,6 +36,8 @@ export interface HandlerShortage {
   readonly heldBy?: readonly string[]
   /** Set while the worker loads the handler's module for the next job. */
   readonly isLoading?: true
+  /** Set together with `isLoading` if the last loads have failed. The worker retries with backoff while a job waits. */
+  readonly hasLoadFailed?: true
 }
 
 /** A handler that has a `concurrency`, `needs` or `holds`, or whose module is loading. */

@@ -11,7 +11,7 @@ import type { PartitionInfo } from '../definitions/topic.ts'
 import type { LimitUsage } from '../explain/limit-status.ts'
 import type { Finding as SharedFinding } from '../findings/finding.ts'
 import type { ScheduleInfo } from '../schedules/schedule-info.ts'
-import type { WorkerInfo } from '../worker/worker-list.ts'
+import type { ListedWorker } from '../worker/worker-list.ts'
 import type { ApiResponse, CauseInfo, Count, JobRow } from './job-api.ts'
 
 /** The permissions that `'act'` and `can: 'all'` grant. Every authorized user can read. */
@@ -165,7 +165,7 @@ export interface QueueDetail extends ApiResponse {
   readonly memory: QueueMemory | null
   /** Whether `GET queues/:queue/keys` is available. False for topics, and if the store does not support limits. */
   readonly supportsKeys: boolean
-  readonly workers: readonly WorkerInfo[]
+  readonly workers: readonly ListedWorker[]
   readonly types: readonly {
     readonly type: string
     /** Jobs finished per second in the last hour. */
@@ -214,7 +214,7 @@ export interface KeyUpdate {
 
 /** `GET workers` */
 export interface Workers extends ApiResponse {
-  readonly workers: readonly (WorkerInfo & { readonly jobs: readonly JobRow[] })[]
+  readonly workers: readonly (ListedWorker & { readonly jobs: readonly JobRow[] })[]
 }
 
 interface ScheduleRow

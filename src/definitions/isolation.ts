@@ -57,6 +57,12 @@ export interface IsolationOptions {
    * `{ memoryGb: 4 }` for a loaded model. The worker ends idle threads and processes to make room. Default: nothing.
    */
   readonly holds?: Needs | Unset
+  /**
+   * When the worker first imports the module and runs its `setup()`. With `atStartup` (the default), the worker runs no
+   * job until then, and fails to start if the module does not load. With `onDemand`, the module loads when a job waits
+   * for it, and a failure delays only its own jobs.
+   */
+  readonly load?: 'atStartup' | 'onDemand' | Unset
 }
 
 /** Validated isolation options. A null limit means the default. */
@@ -81,6 +87,8 @@ export interface Isolation {
   readonly env: Environment | ((resources: Resources) => Environment) | null
   /** The resources that each thread or process holds until it exits, or null. */
   readonly holds: Needs | null
+  /** Set if the module does not load until a job waits for it. */
+  readonly load?: 'onDemand'
   /** A string that identifies these settings. Handlers with identical settings have the same key. */
   readonly key: string
 }
@@ -96,6 +104,7 @@ const OPTIONS = new Set([
   'env',
   'setupTimeout',
   'holds',
+  'load',
   'batch',
   ...HANDLER_OPTIONS,
 ])
@@ -145,8 +154,11 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
   refuseUnknown(options, OPTIONS, field)
   const kind: unknown = options.isolation ?? 'thread'
   if (kind !== 'thread' && kind !== 'process') throw invalidArgument('isolation', `expected 'thread' or 'process'`)
+  const load: unknown = options.load ?? 'atStartup'
+  if (load !== 'atStartup' && load !== 'onDemand') throw invalidArgument('load', `expected 'atStartup' or 'onDemand'`)
   const limits = {
     kind,
+    ...(load === 'onDemand' && ({ load } as const)),
     maxHeapMb: parseLimit(options.maxHeapMb, 'maxHeapMb', [HEAP_MB.min, HEAP_MB.max]),
     maxYoungHeapMb: parseLimit(options.maxYoungHeapMb, 'maxYoungHeapMb', [1, YOUNG_MB_MAX]),
     stackMb: parseLimit(options.stackMb, 'stackMb', [1, STACK_MB_MAX[kind]]),

@@ -9,8 +9,8 @@ import type { LaneAlias } from '../core/lane-aliases.ts'
 import { mayRun } from '../core/worker-handlers.ts'
 import { slotsFor } from '../core/worker-usage.ts'
 import type { Finding } from '../findings/finding.ts'
-import { describeBlobError, isAcceptingJobs, serves, workersServing } from '../findings/rules.ts'
-import type { WorkerInfo } from '../worker/worker-list.ts'
+import { describeBlobError, describeLoading, isAcceptingJobs, serves, workersServing } from '../findings/rules.ts'
+import type { ListedWorker } from '../worker/worker-list.ts'
 import { findShortages, type WorkerShortage } from './capacity-status.ts'
 import type { HookStatus } from './hook-status.ts'
 import type { LimitWait } from './limit-status.ts'
@@ -40,7 +40,7 @@ export interface ExplainContext {
   /** The findings about the store that stop work. Absent if there are none. */
   readonly warnings?: readonly Finding[]
   /** Null if unknown. */
-  readonly workers: readonly WorkerInfo[] | null
+  readonly workers: readonly ListedWorker[] | null
   readonly isPaused: boolean | null
   /** Who paused the queue, why and when. Absent if unknown. */
   readonly pause?: QueuePolicy['pause']
@@ -111,12 +111,20 @@ export type Blocker = Described &
     /** The job's concurrency key is paused. `until` is absent if the pause lasts until the key is resumed. */
     | ({ readonly kind: 'key_paused'; readonly concurrencyKey: string } & Pause)
     | { readonly kind: 'key_rate'; readonly concurrencyKey: string; readonly throttledInMs: number }
-    | ({ readonly kind: 'no_worker'; readonly queue: string; readonly lastWorkerId: string | null } & LaneAlias)
+    | ({
+        readonly kind: 'no_worker'
+        readonly queue: string
+        readonly lastWorkerId: string | null
+        /** A worker that can run the job once it has loaded its modules. Absent if there is none. */
+        readonly loadingWorkerId?: string
+      } & LaneAlias)
     | {
         readonly kind: 'no_handler'
         readonly type: string
         readonly workers: number
         readonly types: readonly string[]
+        /** A worker that can run the job once it has loaded its modules. Absent if there is none. */
+        readonly loadingWorkerId?: string
       }
     /** Never returned, because a worker only claims types it can handle. It remains so that existing code compiles. */
     | { readonly kind: 'mixed_handlers'; readonly type: string; readonly withHandler: number; readonly without: number }
@@ -330,12 +338,14 @@ function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): rea
   const paused = [...(isPaused === true ? [pauseBlocker(queue, context)] : []), ...keyPauseBlockers(queue, context)]
   if (workers === null) return paused
   const serving = workersServing(queue, workers)
-  if (serving.length === 0) return [...paused, noWorker(queue, type, workers)]
-  return [...paused, ...handlerBlockers(queue, type, serving)]
+  const [missing] = serving.length === 0 ? [noWorker(queue, type, workers)] : handlerBlockers(queue, type, serving)
+  if (missing === undefined) return paused
+  const loading = workers.find((worker) => worker.isLoading && mayRun(worker, { queue, type }))
+  return [...paused, { ...missing, ...(loading && { loadingWorkerId: loading.id, text: describeLoading(loading) }) }]
 }
 
-function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): Blocker {
-  const lastWorker = workers.find(serves(queue))
+function noWorker(queue: string, type: string, workers: readonly ListedWorker[]): Blocker {
+  const lastWorker = workers.filter(({ isLoading }) => !isLoading).find(serves(queue))
   const capable = workers.find((worker) => isAcceptingJobs(worker) && worker.types.includes(type))
   const lastSeen =
     lastWorker === undefined
@@ -348,9 +358,9 @@ function noWorker(queue: string, type: string, workers: readonly WorkerInfo[]): 
 }
 
 /** One worker with a handler is enough, because workers without one never claim the job. */
-function handlerBlockers(queue: string, type: string, serving: readonly WorkerInfo[]): readonly Blocker[] {
+function handlerBlockers(queue: string, type: string, serving: readonly ListedWorker[]): readonly Blocker[] {
   if (serving.some((worker) => mayRun(worker, { queue, type }))) return []
-  const typesOf = (worker: WorkerInfo): readonly string[] =>
+  const typesOf = (worker: ListedWorker): readonly string[] =>
     worker.types.filter((each) => mayRun(worker, { queue, type: each }))
   const types = [...new Set(serving.flatMap(typesOf))].sort()
   const text = `no live worker has a handler for ${type}; the queue's ${pluralize(serving.length, 'worker')} can handle ${types.length === 0 ? 'no type in this queue' : listNames(types)}`

@@ -33,7 +33,8 @@ export function findShortages(
 }
 
 function describe({ id, resources }: WorkerInfo, handler: HandlerUsage, shortage: HandlerShortage): string {
-  const { resource, reservedFor, heldBy = [], isLoading } = shortage
+  const { resource, reservedFor, heldBy = [], isLoading, hasLoadFailed } = shortage
+  if (hasLoadFailed) return `${id} has failed to load the module of the ${handler.type} handler, and is retrying`
   if (isLoading) return `${id} is loading the module of the ${handler.type} handler`
   if (resource === null) return `on ${id}, the ${handler.type} handler is at its concurrency of ${handler.concurrency}`
   const need = `it needs ${handler.needs?.[resource] ?? 'more'} ${resource}`

@@ -14,7 +14,7 @@ import type { Finding } from '../findings/finding.ts'
 import { isUnchecked, readStoreFindings } from '../findings/store.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { countInterruptions } from '../steps/interruptions.ts'
-import { infosOf, seenWorkers } from '../worker/worker-list.ts'
+import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import { type Blocker, blockersOf, type ExplainContext, type Head, type SequencePosition } from './blockers.ts'
 import { readMismatch } from './entity-status.ts'
 import { readHookStatus } from './hook-status.ts'
@@ -68,7 +68,7 @@ export async function readExplainContext(
   if (isTerminal(job.state))
     return { ...baseContext, ...(await readStepStatus(job, backend, { running: [], attempts })) }
   const [workerList, policy, position, head, inSequence, mismatch, warnings, locks] = await Promise.all([
-    orNull(seenWorkers(backend)),
+    orNull(seenAndLoadingWorkers(backend)),
     orNull(readPolicy(job, backend)),
     job.state === 'queued' ? orNull(readQueuePosition(job, backend)) : null,
     job.partition === null ? null : orNull(readBlockingHead(job, job.partition, backend)),

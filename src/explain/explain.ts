@@ -18,6 +18,7 @@ import {
 } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { ADVICE as FINDING_ADVICE, type Finding } from '../findings/finding.ts'
+import { LOADING_ADVICE } from '../findings/rules.ts'
 import { INTERRUPTIONS_MAX } from '../steps/interruptions.ts'
 import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
 import { describeEntityJob } from './entity-status.ts'
@@ -289,6 +290,9 @@ function adviceForBlockers(blockers: readonly Blocker[]): string | null {
 /** A timed pause needs no action. Neither does waiting for a parent, unless that parent has failed. */
 function adviceFor(blocker: Blocker): string | undefined {
   if ((blocker.kind === 'paused' || blocker.kind === 'key_paused') && blocker.until !== undefined) return undefined
+  if ('loadingWorkerId' in blocker) return LOADING_ADVICE
+  if (blocker.kind === 'no_capacity' && blocker.shortages.some(({ hasLoadFailed }) => hasLoadFailed))
+    return 'Fix the handler module. The HANDLER_MODULE_INVALID warning in the log of the worker has the reason.'
   if (blocker.kind === 'behind_in_sequence' && blocker.state === 'dlq')
     return `Fix the cause and replay the dead letter (holdfast replay ${blocker.jobId}), or remove it to continue without it.`
   if (blocker.kind === 'sub_jobs') {

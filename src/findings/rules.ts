@@ -2,7 +2,7 @@
 import type { BlobError } from '../backends/protocol/index.ts'
 import type { PartitionInfo } from '../definitions/topic.ts'
 import type { ScheduleInfo } from '../schedules/schedule-info.ts'
-import type { WorkerInfo } from '../worker/worker-list.ts'
+import type { ListedWorker } from '../worker/worker-list.ts'
 
 export type Partition = PartitionInfo
 export type PartitionHealth = 'empty' | 'healthy' | 'lagging' | 'retrying' | 'unassigned' | 'blocked'
@@ -35,17 +35,23 @@ export function isSkipping({ isPaused, nextAt, lastSkippedAt, lastAt }: Schedule
   return nowMs - lastSkippedAt < SKIPPED_RECENTLY_MS || (lastAt ?? 0) <= lastSkippedAt
 }
 
-export const isAcceptingJobs = ({ isAlive, isStopping }: WorkerInfo): boolean => isAlive && !isStopping
+export const isAcceptingJobs = ({ isAlive, isStopping, isLoading }: ListedWorker): boolean =>
+  isAlive && !isStopping && !isLoading
 
 /** A heartbeat lists a limited number of queues, so a worker with more of them may serve any queue. */
 export const serves =
   (queue: string) =>
-  (worker: WorkerInfo): boolean =>
+  (worker: ListedWorker): boolean =>
     worker.queues.includes(queue) || worker.moreQueues > 0
 
 /** The live workers that claim jobs from the queue. */
-export const workersServing = (queue: string, workers: readonly WorkerInfo[]): readonly WorkerInfo[] =>
+export const workersServing = (queue: string, workers: readonly ListedWorker[]): readonly ListedWorker[] =>
   workers.filter(isAcceptingJobs).filter(serves(queue))
+
+export const describeLoading = ({ id }: ListedWorker): string => `${id} is still loading its handler modules`
+
+export const LOADING_ADVICE =
+  "Wait for the worker to start. To run other jobs while a module loads, pass load: 'onDemand' to inThread()."
 
 export const describeBlobError = ({ type, message, isPostponed }: BlobError): string =>
   `some ${type} jobs ${isPostponed ? 'are postponed' : 'are waiting for an upload'}, because ${message}`

@@ -16,9 +16,18 @@ import { mayRun } from '../core/worker-handlers.ts'
 import type { TopicInfo } from '../definitions/topic.ts'
 import { formatDuration, formatNumber, listNames } from '../explain/wording.ts'
 import type { ScheduleInfo } from '../schedules/schedule-info.ts'
-import type { WorkerInfo } from '../worker/worker-list.ts'
+import type { ListedWorker } from '../worker/worker-list.ts'
 import { ADVICE, bySeverity, type Finding } from './finding.ts'
-import { describeBlobError, isAcceptingJobs, isOverdue, isSkipping, partitionHealth, workersServing } from './rules.ts'
+import {
+  describeBlobError,
+  describeLoading,
+  isAcceptingJobs,
+  isOverdue,
+  isSkipping,
+  LOADING_ADVICE,
+  partitionHealth,
+  workersServing,
+} from './rules.ts'
 import { byQueue, failedCount, finishedCount, sumBuckets, sumByType } from './series-totals.ts'
 
 /** `isMore` means that the store stopped counting. */
@@ -42,9 +51,9 @@ type PausedKeys = { readonly queue: string; readonly keys: readonly KeyUsage[]; 
 export interface FindingInputs {
   readonly nowMs: number
   readonly queues: readonly QueueRow[]
-  readonly workers: readonly WorkerInfo[]
+  readonly workers: readonly ListedWorker[]
   /** Returns the number of running jobs that a worker has leased. */
-  readonly leasedBy: (worker: WorkerInfo) => number
+  readonly leasedBy: (worker: ListedWorker) => number
   /** One bucket per minute for the last hour. */
   readonly minutes: readonly SeriesBucket[]
   readonly pausedKeys: readonly PausedKeys[]
@@ -69,7 +78,7 @@ const COVERED_BY: Partial<Record<Finding['kind'], Finding['kind']>> = {
 }
 
 /** Among findings of the same level, a higher `weight` (usually the number of affected jobs) is listed first. */
-type WeightedFinding = Omit<Finding, 'advice'> & { readonly weight: number }
+type WeightedFinding = Omit<Finding, 'advice'> & { readonly weight: number; readonly advice?: string }
 
 export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
   const series = byQueue(inputs.minutes)
@@ -94,7 +103,7 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
   return findings
     .filter((each) => !isCovered(each))
     .sort((a, b) => bySeverity(a, b) || b.weight - a.weight || (a.subject < b.subject ? -1 : 1))
-    .map(({ weight: _weight, ...finding }) => ({ ...finding, advice: ADVICE[finding.kind] }))
+    .map(({ weight: _weight, ...finding }) => ({ ...finding, advice: finding.advice ?? ADVICE[finding.kind] }))
 }
 
 const jobCount = ({ count, isMore }: Count): string =>
@@ -162,7 +171,7 @@ function pausedFinding(row: QueueRow, nowMs: number): WeightedFinding {
   return { level, kind: 'paused', subject: queue, queue, weight: ready.count, text }
 }
 
-function starvedFinding(row: QueueRow, workers: readonly WorkerInfo[]): WeightedFinding {
+function starvedFinding(row: QueueRow, workers: readonly ListedWorker[]): WeightedFinding {
   const { queue, slots, ready } = row
   const hasFreeSlot = workersServing(queue, workers).some((worker) => worker.running < worker.concurrency)
   const exhausted = hasFreeSlot ? 'the resources or the concurrency of its handlers' : `all ${slots} worker slots`
@@ -171,7 +180,7 @@ function starvedFinding(row: QueueRow, workers: readonly WorkerInfo[]): Weighted
 }
 
 /** Warns before the retries are due. Once they are due, they count as ready. */
-function retriesWithoutWorker(row: QueueRow, workers: readonly WorkerInfo[]): readonly WeightedFinding[] {
+function retriesWithoutWorker(row: QueueRow, workers: readonly ListedWorker[]): readonly WeightedFinding[] {
   const { retry_wait: failed } = row.counts
   const queueWorker = workers.find((worker) => worker.queues.includes(row.queue))
   if (queueWorker !== undefined && queueWorker.lastBeatMs < NO_WORKER_MS) return []
@@ -181,15 +190,19 @@ function retriesWithoutWorker(row: QueueRow, workers: readonly WorkerInfo[]): re
 
 function noWorkerFinding(
   { queue, ready }: QueueRow,
-  workers: readonly WorkerInfo[],
+  workers: readonly ListedWorker[],
   pending = `${jobCount(ready)} ready`,
 ): WeightedFinding {
+  const finding = { level: 'bad', kind: 'no_worker', subject: queue, queue, weight: ready.count } as const
+  const loading = workers.find(({ isLoading, queues }) => isLoading && queues.includes(queue))
+  if (loading !== undefined)
+    return { ...finding, text: `${describeLoading(loading)}; ${pending}`, advice: LOADING_ADVICE }
   const queueWorker = workers.find((worker) => worker.queues.includes(queue))
   const text = `no live worker${queueWorker === undefined ? '' : `; ${describeInactiveWorker(queueWorker)}`}; ${pending}`
-  return { level: 'bad', kind: 'no_worker', subject: queue, queue, weight: ready.count, text }
+  return { ...finding, text }
 }
 
-const describeInactiveWorker = ({ id, isAlive, lastBeatMs }: WorkerInfo): string =>
+const describeInactiveWorker = ({ id, isAlive, lastBeatMs }: ListedWorker): string =>
   isAlive ? `${id} is stopping` : `${id} sent its last heartbeat ${formatDuration(lastBeatMs)} ago`
 
 const concurrencyLimitText = ({ policy: { maxInFlight }, counts }: QueueRow): string =>
@@ -207,7 +220,12 @@ function missingHandlerFindings({ queue, ready }: QueueRow, inputs: FindingInput
     .map(({ type }) => type)
   if (unhandled.length === 0) return []
   const text = `no live worker has a handler for ${nameList(unhandled)}, which ran in the last hour; ${jobCount(ready)} ready`
-  return [{ level: 'bad', kind: 'no_handler', subject: queue, queue, weight: ready.count, text }]
+  const finding = { level: 'bad', kind: 'no_handler', subject: queue, queue, weight: ready.count, text } as const
+  const loading = workers.find(
+    (worker) => worker.isLoading && unhandled.every((type) => mayRun(worker, { queue, type })),
+  )
+  if (loading === undefined) return [finding]
+  return [{ ...finding, text: `${text}; ${describeLoading(loading)}`, advice: LOADING_ADVICE }]
 }
 
 interface Attempts {
@@ -264,7 +282,7 @@ function failingAcrossQueues(queues: readonly Attempts[]): readonly WeightedFind
   return [failureFinding(subject, attempts)]
 }
 
-function workerFindings(worker: WorkerInfo, { workers, leasedBy }: FindingInputs): readonly WeightedFinding[] {
+function workerFindings(worker: ListedWorker, { workers, leasedBy }: FindingInputs): readonly WeightedFinding[] {
   const { id, isAlive, lastBeatMs } = worker
   const running = isAlive ? 0 : leasedBy(worker)
   if (running === 0) return []
@@ -274,7 +292,7 @@ function workerFindings(worker: WorkerInfo, { workers, leasedBy }: FindingInputs
 }
 
 /** An outage of the blob store affects every worker, so all workers share one finding. */
-function blobFindings(workers: readonly WorkerInfo[]): readonly WeightedFinding[] {
+function blobFindings(workers: readonly ListedWorker[]): readonly WeightedFinding[] {
   const affected = workers.filter(({ isAlive, blobErrors }) => isAlive && blobErrors !== undefined)
   const error = affected[0]?.blobErrors?.[0]
   if (error === undefined) return []

@@ -115,8 +115,9 @@ export class Runtime {
     this.shutdown = new Shutdown({ ...engine, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
     this.heartbeats = this.createHeartbeats(group)
     // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
-    // The pool comes first, because its modules must load before the worker registers or claims.
-    const first = [this.pool, ...services.map(({ actor }) => actor)].filter((actor) => actor != null)
+    // The pool's modules must load before the worker registers or claims.
+    const early = services.map(({ earlyActor }) => earlyActor)
+    const first = [...early, this.pool, ...services.map(({ actor }) => actor)].filter((actor) => actor != null)
     this.actors = [...first, this.heartbeats, ...keepers, this.reaper, cancelWatch, notifier, this.dispatcher]
   }
 

@@ -28,6 +28,7 @@ import type { Handler } from '../definitions/handler.ts'
 import { withHook } from '../definitions/middleware.ts'
 import type { Engine, WorkerEngine, WorkerSettings } from './engine.ts'
 import type { Fleet } from './fleet.ts'
+import { reportLoading } from './loading-reporter.ts'
 import { UsageReporter, type UsageSources } from './usage-reporter.ts'
 import { WaitingSlots } from './waiting-slots.ts'
 
@@ -52,6 +53,7 @@ export function installServices(engine: WorkerEngine, settings: WorkerSettings, 
 
   // The worker's handlers and options decide whether it needs these.
   if (pool !== null) dispatcher.attach(skipFailedModules(pool.moduleFailures, handlers))
+  const loading = pool === null ? null : reportLoading(engine, settings)
   const blobs = backend.blobs === null ? null : serveBlobs(host, backend.blobs, settings.lendsSlots)
   const batcher = handlers.some(({ batch }) => batch !== undefined) ? attachBatches(host, admission) : null
   const hasEntities = handlers.some(({ entity }) => entity !== undefined)
@@ -79,7 +81,7 @@ export function installServices(engine: WorkerEngine, settings: WorkerSettings, 
     onChange: host.heartbeatNow,
   })
 
-  const services = [topics, schedules, hooks, resources, blobs, entities, usage, waitingSlots]
+  const services = [topics, schedules, hooks, resources, blobs, entities, usage, waitingSlots, loading]
   return { services: services.filter((service) => service !== null), usage }
 }
 

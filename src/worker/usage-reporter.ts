@@ -91,7 +91,7 @@ export class UsageReporter implements WorkerService {
   }
 
   #toHandlerUsage(status: HandlerStatus, size: CapacityLimits): HandlerUsage {
-    const { handler, running, shortage, reservedFor, heldBy, isLoading } = status
+    const { handler, running, shortage, reservedFor, heldBy, isLoading, hasLoadFailed } = status
     const needs = totalNeedsOf(handler)
     const holders = heldBy.length > 0 && { heldBy: heldBy.slice(0, HOLDERS_MAX) }
     const concurrency = size.handlerLimits.get(handler)
@@ -102,7 +102,7 @@ export class UsageReporter implements WorkerService {
       running,
       ...(concurrency !== undefined && { concurrency }),
       ...(Object.keys(needs).length > 0 && { needs }),
-      ...(isLoading && { shortage: { resource: null, isLoading } }),
+      ...(isLoading && { shortage: { resource: null, isLoading, ...(hasLoadFailed && { hasLoadFailed }) } }),
       ...(shortage !== null && {
         shortage: { resource: typeof shortage === 'string' ? shortage : null, ...reservation, ...holders },
       }),

@@ -66,11 +66,34 @@ export interface WorkerInfo extends WorkerUsage {
   readonly release?: string
 }
 
+/** Only `explain` and the dashboard see loading workers. Applications take an entry of `hf.workers()` as started. */
+export interface ListedWorker extends WorkerInfo {
+  /** True if the worker claims nothing until its modules have loaded. Absent otherwise. */
+  readonly isLoading?: boolean
+}
+
+/** A loading worker has its own record, so that it does not overwrite that of a predecessor with the same id. */
+export const LOADING_SUFFIX = ' (loading)'
+
+const LIST_REQUEST = { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax }
+
 /** Reads the workers with a heartbeat in the last 5 minutes, most recent first. */
 export const seenWorkers = (backend: BackendActor): Promise<Reply<'worker.list'>> =>
-  backend.ask('worker.list', { forgetAfterMs: DEFAULTS.workerForgetMs, limit: DEFAULTS.workerListMax })
+  backend.ask('worker.list', LIST_REQUEST)
 
-export const infosOf = ({ workers, nowMs }: Reply<'worker.list'>): readonly WorkerInfo[] =>
+/** Like `seenWorkers`, followed by the live workers that are still loading. */
+export async function seenAndLoadingWorkers(backend: BackendActor): Promise<Reply<'worker.list'>> {
+  const { workers, nowMs } = await backend.ask('worker.list', { ...LIST_REQUEST, withLoading: true })
+  const live = workers.filter(({ heartbeatAgoMs }) => heartbeatAgoMs <= DEFAULTS.workerLiveMs)
+  const liveIds = new Set(live.map(({ id }) => id))
+  const loading = live
+    .filter(({ isLoading }) => isLoading)
+    .map((worker) => ({ ...worker, id: worker.id.slice(0, -LOADING_SUFFIX.length) }))
+    .filter(({ id }) => !liveIds.has(id))
+  return { workers: [...workers.filter(({ isLoading }) => !isLoading), ...loading], nowMs }
+}
+
+export const infosOf = ({ workers, nowMs }: Reply<'worker.list'>): readonly ListedWorker[] =>
   workers.map((worker) => toWorkerInfo(worker, nowMs))
 
 export const listWorkers = async (backend: BackendActor): Promise<readonly WorkerInfo[]> =>
@@ -88,7 +111,7 @@ function toWorkerInfo(
     ...worker
   }: StoredWorker,
   nowMs: number,
-): WorkerInfo {
+): ListedWorker {
   return {
     ...worker,
     lanes: worker.queues,

@@ -9,7 +9,9 @@ import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expectEventually } from '../support/expect-eventually.ts'
 import { removeFolder, requirePosix } from '../support/platform.ts'
+import { freePort } from '../support/servers/free-port.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 let folder = ''
@@ -77,6 +79,27 @@ test('testing your jobs: the example is a test that passes', async () => {
   const [printed, [code]] = await Promise.all([text(child.stdout), once(child, 'exit')])
   expect(printed).toMatch(/^(# |ℹ )pass 1$/m)
   expect(code).toBe(0)
+})
+
+test.each([
+  ['loading', 'export const setup = () => new Promise(() => {})', 503],
+  ['started', '', 200],
+])('Kubernetes: a %s worker is live, and exits cleanly on SIGTERM', async (name, setup, readiness) => {
+  requirePosix('signals')
+  const [file, model] = [join(folder, `${name}.mjs`), join(folder, `${name}-model.mjs`)]
+  await save('docs/operations/graceful-shutdown.md', `${name}.mjs`, 1)
+  await writeFile(model, `${setup}\nexport default () => {}`)
+  const handler = `(await import('holdfast')).inThread(defineJob('model'), ${JSON.stringify(model)})`
+  await writeFile(file, (await readFile(file, 'utf8')).replace('handlers: [', `handlers: [${handler}, `))
+  const env = { PORT: String(await freePort()), HOLDFAST_URL: 'memory:' }
+  await writeFile(file, (await readFile(file, 'utf8')).replace('9464)', "9464), '127.0.0.1'"))
+  const child = spawn(process.execPath, [file], { env, stdio: 'inherit' })
+  children.add(child)
+  const exit = once(child, 'exit')
+  const probe = async (path: string) => (await fetch(`http://127.0.0.1:${env.PORT}/${path}`).catch(() => null))?.status
+  await expectEventually(() => Promise.all(['live', 'ready'].map(probe))).toEqual([200, readiness])
+  child.kill('SIGTERM')
+  expect(await exit).toEqual([0, null])
 })
 
 test('stopping a service: the worker finishes its job before it exits', async () => {

@@ -130,6 +130,18 @@ describe('Python', () => {
     expect([failure?.code, next?.brightness]).toEqual(['PANIC', 7])
   })
 
+  it('ends Python after a CUDA error, unless the GPU is only out of memory', async () => {
+    await work('predict.mjs')
+    const raise = (message: string) => failureOf({ data, options: { code: `raise RuntimeError("${message}")` } })
+    const first = await run({ data })
+    await raise('CUDA out of memory')
+    expect(await run({ data })).toEqual(first)
+    const [failure, next] = await Promise.all([raise('CUDA error: device-side assert'), run({ data })])
+    expect(failure).toMatchObject({ code: 'PANIC', message: expect.stringContaining('device-side assert') })
+    expect(next?.pid).not.toBe(first?.pid)
+    await expectEventually(() => listProcesses().some(({ pid }) => pid === first?.pid)).toBe(false)
+  })
+
   it('kills a Python that hangs in a cancelled job', async () => {
     const worker = await work('predict.mjs')
     const first = await run({ data })

@@ -45,6 +45,7 @@ it.each([
     "maxMemoryMb: a thread has no resident memory of its own. Set isolation: 'process'",
   ],
   [{ isolation: 'process', maxMemoryMb: 1 }, 'INVALID_ARGUMENT', 'maxMemoryMb: expected a whole number from 32'],
+  [{ load: 'lazy' }, 'INVALID_ARGUMENT', "load: expected 'atStartup' or 'onDemand'"],
   [{ setupTimeout: 0 }, 'INVALID_ARGUMENT', 'setupTimeout: expected 1 ms'],
   [{ env: 'TOKEN=secret' }, 'INVALID_ARGUMENT', 'env: expected an object of variables'],
   [{ env: { 'A=B': '1' } }, 'INVALID_ARGUMENT', 'is not a valid variable name'],

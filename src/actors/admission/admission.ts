@@ -52,6 +52,8 @@ export interface HandlerStatus {
   readonly heldBy: readonly string[]
   /** True if its next job waits for a copy of its model that is loading. */
   readonly isLoading: boolean
+  /** True if the last loads have failed. `isLoading` is then true between the retries too. */
+  readonly hasLoadFailed: boolean
 }
 
 interface AttemptHold extends Hold {
@@ -301,7 +303,8 @@ export class Admission implements Collaborator, StartLimits {
     const holds = [...new Set(this.#holds.values())]
     return handlers.values().flatMap((handler) => {
       const model = capacity.models.get(handler)
-      const isLoading = this.#loader.isLoading(handler)
+      const hasLoadFailed = this.#loader.isBroken(handler)
+      const isLoading = hasLoadFailed || this.#loader.isLoading(handler)
       if (!isLoading && [...capacity.demandOf(handler).keys()].every((key) => key === model)) return []
       const shortage = isLoading ? null : (this.#planner.shortageOf(handler, free) ?? this.#loader.shortageOf(handler))
       const reserver = this.#reservation.current?.handler ?? null
@@ -310,7 +313,7 @@ export class Admission implements Collaborator, StartLimits {
       const holders = isDevice ? holds.filter((hold) => capacity.demandOf(hold.handler).has(shortage)) : []
       const heldBy = holders.flatMap(({ jobIds }) => jobIds.slice(0, 1))
       const running = holds.filter((hold) => hold.handler === handler).length
-      return { handler, running, shortage, reservedFor: isReserved ? reserver : null, heldBy, isLoading }
+      return { handler, running, shortage, reservedFor: isReserved ? reserver : null, heldBy, isLoading, hasLoadFailed }
     })
   }
 

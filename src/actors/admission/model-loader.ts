@@ -95,6 +95,12 @@ export class ModelLoader {
     return this.#loading.some(({ handlers, idleCount }) => idleCount === 0 && handlers.includes(handler))
   }
 
+  /** True if the handler's model has no copy, because it keeps failing to load. */
+  isBroken(handler: AnyHandler): boolean {
+    const state = this.#stateOf(handler)
+    return state?.isCold === true && state.isBroken
+  }
+
   /** Returns a resource for which the handler's model waits while a rival has its turn, or null. */
   shortageOf(handler: AnyHandler): ResourceKey | null {
     const state = this.#stateOf(handler)

@@ -8,7 +8,7 @@ import type { ActorServices } from './backend-actor.ts'
 import { listWorkers } from './store-reads.ts'
 
 /** Every change to a record is sent to all workers, so its fields must be short and rarely change. */
-export interface MemberRecord extends Pick<Heartbeat, 'concurrency' | 'topics' | 'groups'> {
+export interface MemberRecord extends Pick<Heartbeat, 'concurrency' | 'isLoading' | 'topics' | 'groups'> {
   readonly isStopping?: boolean
   /** A digest of the worker's queues and job types. Absent unless the worker is long-lived and claims jobs. */
   readonly profile?: string

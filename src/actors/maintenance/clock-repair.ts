@@ -41,7 +41,11 @@ export async function repairClock(context: ClockContext, { nowMs, latestMs }: Re
   await repairLimits(backend, horizon)
   await shortenStreamLeases(backend, aheadMs, until)
   // A dead worker would count as alive and keep its partitions. Live workers register again with their next heartbeat.
-  const { workers } = await backend.ask('worker.list', { forgetAfterMs: -aheadMs, limit: DEFAULTS.workerListMax })
+  const { workers } = await backend.ask('worker.list', {
+    forgetAfterMs: -aheadMs,
+    limit: DEFAULTS.workerListMax,
+    withLoading: true,
+  })
   const stoppedWorkerIds = workers.map(({ id }) => id)
   await backend.ask('worker.heartbeat', { workers: [], stoppedWorkerIds, forgetAfterMs: DEFAULTS.workerForgetMs })
   await forEachPage(async (cursor) => (await backend.ask('clock.repair', { aheadMs, until, cursor })).cursor)

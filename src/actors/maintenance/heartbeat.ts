@@ -55,7 +55,10 @@ export interface HeartbeatOptions extends ActorServices {
   /** The attempt counts that are sent with each heartbeat. */
   readonly attemptCounts: Pick<AttemptCounts, 'take' | 'putBack'>
   /** Returns the worker's current status. */
-  readonly status: () => Pick<Heartbeat, 'concurrency' | 'running' | 'isStopping' | 'topics' | 'groups' | 'steps'>
+  readonly status: () => Pick<
+    Heartbeat,
+    'concurrency' | 'running' | 'isStopping' | 'isLoading' | 'topics' | 'groups' | 'steps'
+  >
   /** Other workers share batches by this worker's free slots, so a report of busy slots must not get old. */
   readonly sharesBatches?: boolean
   /** Each reply updates the membership and the locks before `onHeartbeat` is called. */

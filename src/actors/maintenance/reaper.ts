@@ -329,7 +329,7 @@ export async function maintainStore(
     if (typeReport !== undefined || deferred.length === 0 || unknownTypeMs === null) return total
     // Some jobs were skipped for lack of a handler. The next call tells the store which of their types are unknown.
     const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
-    const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit })
+    const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit, withLoading: true })
     typeReport = classifyTypes(deferred, workers, unknownTypeMs)
   }
 }

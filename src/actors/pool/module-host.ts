@@ -192,6 +192,11 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     throw new HoldfastError('HANDLER_MODULE_INVALID', result.problem ?? '', { cause: result.error, details: { path } })
   }
 
+  /** Sets the module of a dedicated host that starts without a member. */
+  assign(module: number): void {
+    this.#module = module
+  }
+
   /** Makes a preloaded member available for runs. It may come from another host. */
   adopt(member: PoolMember, from: ModuleHost): void {
     from.#members.delete(member)

@@ -1,9 +1,10 @@
 /**
- * All threads and processes that run handler modules. It creates and loads one host for each pool before the first
+ * All threads and processes that run handler modules. It creates one host for each pool before the first
  * claim. The worker's supervisor starts and stops it, and handler calls use `run`.
  *
  * Handlers with the same `inThread` options share a pool. A module gets a pool of its own if it exports `setup`, or if
- * one of its handlers has a `concurrency`, `holds` or a device. Otherwise every shared member would load a model.
+ * one of its handlers has a `concurrency`, `holds` or a device, or loads on demand. Otherwise every shared member
+ * would load a model.
  */
 import { fileURLToPath } from 'node:url'
 import type { Timers } from '../../core/clock.ts'
@@ -42,7 +43,7 @@ export interface PoolOptions<Entry = PoolHandler>
   readonly lost?: LostSlots
   /** Called when a job type whose module did not load may be tried again. */
   readonly onRetry?: () => void
-  /** Called once all modules have loaded, with the handlers whose module is a model. */
+  /** Called at the end of `start`, with the handlers whose module is a model. */
   readonly onStarted?: (models: ReadonlyMap<Entry, Model>) => void
 }
 
@@ -70,6 +71,8 @@ const ignore = (): void => undefined
 
 const SLOW_SETUP_MS = 1_000
 
+const loadsOnDemand = ({ isolation }: PoolHandler): boolean => isolation.load === 'onDemand'
+
 /**
  * Claims skip the jobs of a model, which makes the store rewrite their backlog. That is not worthwhile for a quick
  * `setup()`, such as one that opens a connection, unless the module can be unloaded or claims skip its jobs anyway.
@@ -77,6 +80,7 @@ const SLOW_SETUP_MS = 1_000
 function isModel(handlers: Handlers<PoolHandler>, { footprint }: ModuleHost, setupMs: number | null): boolean {
   // The events of a machine are claimed beyond all limits, so its pool has to load on demand.
   if (handlers.some(runsTasks)) return false
+  if (handlers.some(loadsOnDemand)) return true
   const isLimited = ({ needs, concurrency, isolation }: PoolHandler): boolean =>
     needs !== undefined || concurrency !== undefined || isolation.idleTimeoutMs !== null
   return footprint !== null || (setupMs !== null && (setupMs >= SLOW_SETUP_MS || handlers.some(isLimited)))
@@ -115,8 +119,8 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
   }
 
   /**
-   * Starts the first threads and processes and loads every module, including its `setup()`. On failure it stops them
-   * all and throws HANDLER_MODULE_INVALID with the path of the file.
+   * Starts the first threads and processes and loads the modules that do not load on demand, including their
+   * `setup()`. On failure it stops them all and throws HANDLER_MODULE_INVALID with the path of the file.
    */
   async start(): Promise<void> {
     if (this.#state === 'new') this.#state = 'started'
@@ -198,7 +202,9 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
 
   #isDedicated(handlers: Handlers<Entry>): boolean {
     const { devices } = this.#shared
-    return handlers.some((handler) => handler.concurrency !== undefined || devices.footprintOf(handler) !== null)
+    return handlers.some(
+      (handler) => loadsOnDemand(handler) || handler.concurrency !== undefined || devices.footprintOf(handler) !== null,
+    )
   }
 
   /**
@@ -210,6 +216,12 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
     if (first === undefined) return
     const isDedicated = this.#isDedicated(first)
     const host = this.#createHost(first, isDedicated)
+    if (loadsOnDemand(first[0])) {
+      host.assign(this.#indexOf(first[0]))
+      this.#addRoutes(first, host)
+      this.#addIfModel(first, host, null)
+      return
+    }
     const sharing: Handlers<Entry>[] = []
     let member: PoolMember | null = null
     for (const handlers of modules) {
@@ -219,8 +231,7 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
       if (ownHost) ownHost.adopt(loaded, host)
       else sharing.push(handlers)
       this.#addRoutes(handlers, ownHost || host)
-      if (ownHost && isModel(handlers, ownHost, setupMs))
-        for (const handler of handlers) this.#models.set(handler, ownHost)
+      if (ownHost) this.#addIfModel(handlers, ownHost, setupMs)
     }
     const warmUp = async (start: PoolMember | null): Promise<void> => {
       let warm = start
@@ -230,6 +241,10 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
       if (warm !== null) host.adopt(warm, host)
     }
     await Promise.all(Array.from({ length: host.warmCount }, (_, index) => warmUp(index === 0 ? member : null)))
+  }
+
+  #addIfModel(handlers: Handlers<Entry>, host: ModuleHost, setupMs: number | null): void {
+    if (isModel(handlers, host, setupMs)) for (const handler of handlers) this.#models.set(handler, host)
   }
 
   #preload(host: ModuleHost, [handler]: Handlers<Entry>, member: PoolMember | null): ReturnType<ModuleHost['preload']> {

@@ -59,6 +59,8 @@ export interface Heartbeat extends WorkerUsage {
   readonly running: number
   /** The worker has stopped claiming and is waiting for its running jobs to finish. */
   readonly isStopping: boolean
+  /** The worker is starting, and claims nothing until its modules have loaded. Absent otherwise. */
+  readonly isLoading?: boolean
   /** The host name of the worker's machine. */
   readonly host: string
   /** The id of the worker's process. */
@@ -212,9 +214,15 @@ export interface WorkerProtocol {
   /**
    * Returns up to `limit` workers with a heartbeat within `forgetAfterMs`, most recent first. A negative age selects
    * heartbeats in the future. `ids` restricts the list to these workers, and has between 1 and `limit` distinct entries.
+   * Loading workers are omitted without `withLoading`, but may count towards `limit`.
    */
   'worker.list': {
-    request: { readonly forgetAfterMs: number; readonly limit: number; readonly ids?: readonly string[] }
+    request: {
+      readonly forgetAfterMs: number
+      readonly limit: number
+      readonly ids?: readonly string[]
+      readonly withLoading?: boolean
+    }
     reply: { readonly workers: readonly StoredWorker[]; readonly nowMs: number }
   }
   /** Returns the non-empty buckets of this size that start at or after `since`, in order. */

@@ -6,7 +6,9 @@ import type { BlobError, Heartbeat, RetentionCounts, StoredWorker } from '../pro
 const STORED_NAME = { queues: 'lanes', moreQueues: 'moreLanes' } as const
 
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
-  return JSON.stringify({ [STORED_NAME.queues]: queues, [STORED_NAME.moreQueues]: moreQueues, ...info })
+  const text = JSON.stringify({ [STORED_NAME.queues]: queues, [STORED_NAME.moreQueues]: moreQueues, ...info })
+  // Earlier releases would take a loading worker for one that claims. They skip a record that is a JSON string.
+  return info.isLoading ? JSON.stringify(text) : text
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string'
@@ -46,11 +48,12 @@ function parsePool(pool: Fields): readonly PoolUsage[] {
 function parseHandler(handler: Fields): readonly HandlerUsage[] {
   const { type, queue, running, needs, shortage } = handler
   if (!isText(type)) return []
-  const parseShortage = ({ resource, reservedFor, heldBy, isLoading }: Fields) => ({
+  const parseShortage = ({ resource, reservedFor, heldBy, isLoading, hasLoadFailed }: Fields) => ({
     resource: isText(resource) ? resource : null,
     ...(isText(reservedFor) && { reservedFor }),
     ...(Array.isArray(heldBy) && { heldBy: stringsOrEmpty(heldBy) }),
     ...(isLoading === true && { isLoading: true as const }),
+    ...(hasLoadFailed === true && { hasLoadFailed: true as const }),
   })
   return [
     {
@@ -74,11 +77,17 @@ function parseUsage(info: Fields): WorkerUsage {
   }
 }
 
-/** Returns an array with the worker, or an empty array if the record is unreadable. */
-export function readWorker(id: string, text: string, heartbeatAgoMs: number): readonly StoredWorker[] {
+/** Returns an array with the worker, or an empty array if the record is unreadable or an unwanted loading one. */
+export function readWorker(
+  id: string,
+  text: string,
+  heartbeatAgoMs: number,
+  withLoading = false,
+): readonly StoredWorker[] {
   let info: Readonly<Record<string, unknown>> | null
   try {
     info = JSON.parse(text)
+    if (withLoading && typeof info === 'string') info = JSON.parse(info)
   } catch {
     return []
   }
@@ -107,6 +116,7 @@ export function readWorker(id: string, text: string, heartbeatAgoMs: number): re
       ...(Array.isArray(info.definitions)
         ? { definitions: info.definitions.filter((each) => isText(each?.type)) }
         : {}),
+      ...(info.isLoading === true ? { isLoading: true } : {}),
       ...(info.isWaitingForJobs === true ? { isWaitingForJobs: true } : {}),
       ...(Array.isArray(info.unreadableTypes) ? { unreadableTypes: stringsOrEmpty(info.unreadableTypes) } : {}),
       ...(Array.isArray(info.blobErrors) && { blobErrors: info.blobErrors.filter(isFields).flatMap(parseBlobError) }),

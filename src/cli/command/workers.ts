@@ -64,6 +64,7 @@ const toPoolRow = ({ types, kind, running, size, limit, memoryMb }: PoolUsage): 
 
 function toHandlerRow({ type, queue, running, concurrency, needs = {}, shortage }: HandlerUsage): readonly Cell[] {
   const reservation = shortage?.reservedFor === undefined ? '' : `, reserved for ${shortage.reservedFor}`
+  const loadStatus = shortage?.hasLoadFailed ? 'failed load' : 'loading'
   const amounts = Object.entries(needs).map(([name, amount]) => `${name} ${amount}`)
   return [
     queue === undefined ? type : `${type} in ${queue}`,
@@ -71,7 +72,7 @@ function toHandlerRow({ type, queue, running, concurrency, needs = {}, shortage 
     amounts.join(', ') || '-',
     shortage === undefined
       ? '-'
-      : `${shortage.resource ?? (shortage.isLoading ? 'loading' : 'concurrency')}${reservation}`,
+      : `${shortage.resource ?? (shortage.isLoading ? loadStatus : 'concurrency')}${reservation}`,
   ]
 }
 

@@ -15,7 +15,7 @@ import type { LimitUsage } from '../../explain/limit-status.ts'
 import { readBlockedJobs } from '../../findings/blocked-jobs.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { isUnchecked } from '../../findings/store.ts'
-import type { WorkerInfo } from '../../worker/worker-list.ts'
+import type { ListedWorker } from '../../worker/worker-list.ts'
 import type { DataSource } from './data-source.ts'
 import { findFailedMachines } from './entities/instance-counts.ts'
 import { OPERATIONS_QUEUE } from './jobs/job-access.ts'
@@ -72,7 +72,7 @@ export class DashboardCache {
   readonly policies: SharedQuery<readonly QueuePolicy[]>
   readonly pausedKeys: SharedQuery<readonly PausedKeys[]>
   readonly namedLimits: SharedQuery<readonly LimitUsage[]>
-  readonly workers: SharedQuery<readonly WorkerInfo[]>
+  readonly workers: SharedQuery<readonly ListedWorker[]>
   /** The newest running jobs, up to `RUNNING_MAX`. */
   readonly running: SharedQuery<readonly JobRecord[]>
   readonly topics: SharedQuery<Topics>
@@ -264,7 +264,7 @@ export class DashboardCache {
     return readPausedKeys(this.#source, ordinaryQueues)
   }
 
-  async #loadWorkers(): Promise<readonly WorkerInfo[]> {
+  async #loadWorkers(): Promise<readonly ListedWorker[]> {
     const allWorkers = await this.#source.workers()
     // Hide the workers that only run the dashboard's bulk operations.
     const workers = allWorkers.filter(({ queues }) => queues.some((queue) => queue !== OPERATIONS_QUEUE))

@@ -32,7 +32,7 @@ import type { UnresolvedDeadLetter } from '../../findings/dead-letters.ts'
 import type { Finding } from '../../findings/finding.ts'
 import type { ScheduleInfo, ScheduleRange } from '../../schedules/schedule-info.ts'
 import type { WorkerOptions } from '../../worker/worker.ts'
-import type { WorkerInfo } from '../../worker/worker-list.ts'
+import type { ListedWorker } from '../../worker/worker-list.ts'
 import type { EntityAdmin } from '../entity-api.ts'
 
 /** The methods that the public client provides unchanged. */
@@ -76,7 +76,6 @@ export interface ClientMethods {
   keys(queue: string, options?: KeyListOptions): Promise<KeyPage>
   setPolicy(queue: string, policy: QueuePolicyOptions): Promise<void>
   policies(): Promise<readonly QueuePolicy[]>
-  workers(): Promise<readonly WorkerInfo[]>
   health(): Promise<{ readonly ok: boolean }>
   pauseSchedule(id: string): Promise<void>
   resumeSchedule(id: string): Promise<void>
@@ -111,6 +110,7 @@ export interface LinkedJob extends JobRecord {
 
 export interface DataSource extends ClientMethods {
   readonly entityAdmin: EntityAdmin
+  workers(): Promise<readonly ListedWorker[]>
   /** Returns the jobs that exist, without their inputs and outputs. */
   records(ids: readonly JobId[]): Promise<ReadonlyMap<JobId, JobRecord>>
   /** Like `records`, with the relatives of each job. */

@@ -1,8 +1,8 @@
 /** Tests that workers load models for the jobs in the store, and claim those jobs only afterwards. */
-import { defineJob, handle } from 'holdfast'
+import { defineJob, handle, inThread } from 'holdfast'
 import { expect, it } from 'vitest'
-import type { Claim } from '#dist/src/backends/protocol/index.js'
-import { eventsOf, eventually } from '../../support/event.ts'
+import type { Claim, Request as StoreRequest } from '#dist/src/backends/protocol/index.js'
+import { eventsOf, eventually, rejection } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../harness.ts'
 import { HeldJobs, times } from './held-jobs.ts'
@@ -19,6 +19,69 @@ export function modelsSuite({ harness }: SuiteContext): void {
     const handlers = [faces, search].map((job) => folder.handler(job, { needs: { gpu: 1 } }, 100))
     expect(await hf.runUntilEmpty({ handlers, resources: { gpu: ['0'] } })).toBe(10)
     expect(folder.loads).toEqual(['faces', 'search', 'faces'])
+  })
+
+  it('loads only the on-demand models that have jobs', async () => {
+    const hf = await harness().connect()
+    const folder = new ModelFolder()
+    const absent = inThread(mail, new URL('./absent.mjs', import.meta.url), { load: 'onDemand' })
+    const models = [faces, search].map((job) => folder.handler(job, { load: 'onDemand', needs: { gpu: 1 } }))
+    const options = { handlers: [absent, ...models], resources: { gpu: ['0'] } }
+    expect(await hf.runUntilEmpty(options)).toBe(0)
+    await hf.enqueue(search, {})
+    expect(await hf.runUntilEmpty(options)).toBe(1)
+    expect(folder.loads).toEqual(['search'])
+  })
+
+  it('runs other jobs while an on-demand model fails to load, and explains the wait', async () => {
+    const hf = await harness().connect()
+    const folder = new ModelFolder()
+    folder.create('dead')
+    const job = await hf.enqueue(faces, {})
+    const handlers = [folder.handler(faces, { load: 'onDemand' }), handle(mail, () => 'sent')]
+    const worker = await harness().worker(hf, { handlers })
+    await eventually(async () => (await hf.health()).problems.join().includes('is lost'), 'the load has failed')
+    // A resize sends a heartbeat.
+    await worker.resize({ concurrency: 2 })
+    await eventually(async () => (await hf.explain(job.id))?.blockers[0]?.text.includes('failed to load'), 'a reason')
+    expect(await (await hf.enqueue(mail, 0)).result()).toBe('sent')
+    expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
+    folder.remove('dead')
+    expect(await job.result()).toHaveProperty('copy')
+  })
+
+  it.each(['succeeds', 'fails'])('shows a loading worker to other clients until its start %s', async (outcome) => {
+    const members: StoreRequest<'worker.heartbeat'>['member'][] = []
+    const other = await harness().connect()
+    const hf = await harness().connect({
+      wrap: (backend) =>
+        over(backend, {
+          call: (type, request) => {
+            if (type === 'worker.heartbeat') members.push((request as StoreRequest<'worker.heartbeat'>).member)
+            return backend.call(type, request)
+          },
+        }),
+    })
+    const folder = new ModelFolder()
+    folder.create('slow')
+    const job = await other.enqueue(faces, {})
+    const blocker = async () => (await other.explain(job.id))?.blockers[0] ?? {}
+    const handlers = [faces, search].map((each) => folder.gpuHandler(each))
+    const starting = hf.worker({ id: 'gpu-1', handlers, resources: { gpu: ['0'] } })
+    await eventually(async () => 'loadingWorkerId' in (await blocker()), 'the worker is loading')
+    expect(await blocker()).toMatchObject({ kind: 'no_worker', text: 'gpu-1 is still loading its handler modules' })
+    const page = await other.dashboard({ authorize: () => 'act' })(new Request('http://127.0.0.1/api/workers'))
+    expect(await page.json()).toMatchObject({ workers: [{ id: 'gpu-1', isLoading: true }] })
+    expect(await other.workers()).toEqual([])
+    expect(members[0]).toMatchObject({ locks: [], record: '{"concurrency":0,"isLoading":true,"isStopping":true}' })
+
+    if (outcome === 'fails') folder.create('dead0')
+    folder.create('loaded')
+    if (outcome === 'fails') {
+      expect(await rejection(starting)).toMatchObject({ code: 'HANDLER_MODULE_INVALID' })
+      await eventually(async () => !('loadingWorkerId' in (await blocker())), 'the worker is gone')
+    } else await Promise.all([starting, job.result()])
+    await eventually(() => members.includes(undefined), 'the loading record is removed')
   })
 
   // Guarantees: W17.

@@ -93,8 +93,9 @@ export class Workers {
     return { changes, counts, nowMs: now }
   }
 
-  list({ forgetAfterMs, limit, ids }: Request<'worker.list'>, now: number): Reply<'worker.list'> {
+  list({ forgetAfterMs, limit, ids, withLoading = false }: Request<'worker.list'>, now: number): Reply<'worker.list'> {
     const workers = [...this.heartbeats.values()]
+      .filter(({ worker }) => withLoading || !worker.isLoading)
       .filter(({ worker, receivedAt }) => now - receivedAt <= forgetAfterMs && (ids?.includes(worker.id) ?? true))
       .map(({ worker, receivedAt }) => ({ ...worker, heartbeatAgoMs: Math.max(0, now - receivedAt) }))
       .sort((a, b) => a.heartbeatAgoMs - b.heartbeatAgoMs)

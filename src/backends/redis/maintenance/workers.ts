@@ -54,14 +54,14 @@ function toChanges(reply: RedisReply): MemberChanges {
 
 export async function listWorkers(
   session: RedisSession,
-  { forgetAfterMs, limit, ids = [] }: Request<'worker.list'>,
+  { forgetAfterMs, limit, ids = [], withLoading }: Request<'worker.list'>,
 ): Promise<Reply<'worker.list'>> {
   const [now, ...rows] = listOf(await session.runShared('worker_list', [forgetAfterMs, limit, ...ids]))
   const nowMs = numberOf(now)
   const workers: StoredWorker[] = []
   for (let offset = 0; offset + 2 < rows.length; offset += 3) {
     const [id, heartbeatAt, record] = rows.slice(offset, offset + 3)
-    workers.push(...readWorker(textOf(id), textOf(record), nowMs - numberOf(heartbeatAt)))
+    workers.push(...readWorker(textOf(id), textOf(record), nowMs - numberOf(heartbeatAt), withLoading))
   }
   return { workers: workers.sort((a, b) => a.heartbeatAgoMs - b.heartbeatAgoMs), nowMs }
 }

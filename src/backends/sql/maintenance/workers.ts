@@ -81,13 +81,18 @@ interface WorkerRow {
   readonly now: number
 }
 
-export function* workers({ forgetAfterMs, limit, ids }: Request<'worker.list'>): Plan<Reply<'worker.list'>> {
+export function* workers({
+  forgetAfterMs,
+  limit,
+  ids,
+  withLoading,
+}: Request<'worker.list'>): Plan<Reply<'worker.list'>> {
   const rows = yield* read<WorkerRow>('worker_list', [
     { forget_ms: forgetAfterMs, limit, ids: ids ? JSON.stringify(ids) : null },
   ])
   return {
     workers: rows.flatMap(({ id, info, heartbeat_at, now }) =>
-      id === null || info === null ? [] : readWorker(id, info, now - heartbeat_at),
+      id === null || info === null ? [] : readWorker(id, info, now - heartbeat_at, withLoading),
     ),
     nowMs: rows[0]?.now ?? 0,
   }

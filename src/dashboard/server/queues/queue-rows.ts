@@ -8,7 +8,7 @@ import { mayRun } from '../../../core/worker-handlers.ts'
 import { slotsFor } from '../../../core/worker-usage.ts'
 import { workersServing } from '../../../findings/rules.ts'
 import { byQueue } from '../../../findings/series-totals.ts'
-import type { WorkerInfo } from '../../../worker/worker-list.ts'
+import type { ListedWorker } from '../../../worker/worker-list.ts'
 import type { Counts, QueueRow } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
 import { COUNT_MAX } from '../overview/ready-history.ts'
@@ -24,7 +24,7 @@ export interface Snapshot {
   readonly nowMs: number
   readonly queues: readonly CountedQueue[]
   readonly policies: readonly QueuePolicy[]
-  readonly workers: readonly WorkerInfo[]
+  readonly workers: readonly ListedWorker[]
   /** One bucket per minute, for at least the last hour. */
   readonly minutes: readonly SeriesBucket[]
   /** Rates end at this time, because `minutes` has no later attempts. Default: `nowMs`. */
@@ -97,7 +97,7 @@ function toQueueRow(stats: CountedQueue, snapshot: Snapshot, buckets: readonly S
 }
 
 /** The types of the ready jobs are not known, so every handler that serves the queue must lack capacity. */
-function isFullFor(worker: WorkerInfo, queue: string): boolean {
+function isFullFor(worker: ListedWorker, queue: string): boolean {
   if (worker.running >= worker.concurrency) return true
   const jobs = worker.types.map((type) => ({ queue, type })).filter((job) => mayRun(worker, job))
   return worker.moreTypes === 0 && jobs.length > 0 && jobs.every((job) => slotsFor(worker, job).free === 0)

@@ -1,10 +1,11 @@
 /** A worker's status and slot usage, and the compact worker table on the queue screen. */
-import type { WorkerInfo } from '../../../worker/worker-list.ts'
+import type { ListedWorker } from '../../../worker/worker-list.ts'
 import { formatAge, number } from './format.ts'
 import { Table } from './table.tsx'
 
-export function WorkerState({ worker: { isAlive, isStopping, lastBeatMs } }: { worker: WorkerInfo }) {
+export function WorkerState({ worker: { isAlive, isStopping, isLoading, lastBeatMs } }: { worker: ListedWorker }) {
   if (!isAlive) return <span class="queue-state is-bad">no heartbeat for {formatAge(lastBeatMs)}</span>
+  if (isLoading) return <span class="queue-state is-warn">loading</span>
   return isStopping ? (
     <span class="queue-state is-warn">stopping</span>
   ) : (
@@ -12,20 +13,23 @@ export function WorkerState({ worker: { isAlive, isStopping, lastBeatMs } }: { w
   )
 }
 
-export const Slots = ({ worker }: { worker: Pick<WorkerInfo, 'running' | 'concurrency'> }) => (
+/** A loading worker can have the id of its dead predecessor. */
+export const workerKey = ({ id, isLoading }: ListedWorker): string => (isLoading ? `${id} loading` : id)
+
+export const Slots = ({ worker }: { worker: Pick<ListedWorker, 'running' | 'concurrency'> }) => (
   <span class="slots">
     <progress value={worker.running} max={worker.concurrency} aria-label="Slots in use" />
     {number(worker.running)} of {number(worker.concurrency)}
   </span>
 )
 
-export const WorkerRows = ({ workers }: { workers: readonly WorkerInfo[] }) => (
+export const WorkerRows = ({ workers }: { workers: readonly ListedWorker[] }) => (
   <Table
     empty="No worker for this queue has sent a heartbeat in the last 5 minutes."
     isNarrow
     name="Workers"
     rows={workers}
-    keyOf={({ id }) => id}
+    keyOf={workerKey}
     opens={() => '/workers'}
     columns={[
       { head: 'Worker', isWide: true, cell: ({ id, host }) => <span title={`on ${host}`}>{id}</span> },

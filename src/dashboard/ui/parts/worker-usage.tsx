@@ -43,6 +43,7 @@ const handlerName = ({ type, queue }: HandlerUsage): string => (queue === undefi
 
 function nextJobText({ shortage }: HandlerUsage): string {
   if (shortage === undefined) return 'can start'
+  if (shortage.hasLoadFailed) return 'has failed to load its module'
   if (shortage.isLoading) return 'waits for its module to load'
   if (shortage.resource === null) return 'waits for the concurrency limit'
   return `waits for ${shortage.resource}${shortage.reservedFor === undefined ? '' : `, reserved for ${shortage.reservedFor}`}`

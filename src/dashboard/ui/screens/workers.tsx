@@ -7,7 +7,7 @@ import { Banner, Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { Since } from '../parts/time.tsx'
-import { Slots, WorkerState } from '../parts/worker-rows.tsx'
+import { Slots, WorkerState, workerKey } from '../parts/worker-rows.tsx'
 import { cores, memory, USAGE_COLUMNS, UsageTables } from '../parts/worker-usage.tsx'
 import { jobPath } from '../routes.ts'
 
@@ -73,7 +73,7 @@ const Release = ({ release, workers }: ReleaseGroup) => (
       name={release === null ? 'Workers' : `Workers of ${release}`}
       columns={COLUMNS}
       rows={workers}
-      keyOf={({ id }) => id}
+      keyOf={workerKey}
       details={(worker) => <Details worker={worker} />}
     />
   </section>
@@ -190,6 +190,8 @@ function workersHeadline(workers: readonly WorkerRow[]): string {
     return unresponsive.length === 1
       ? `${first.id} has not sent a heartbeat for ${formatAge(first.lastBeatMs)}`
       : `${plural(unresponsive.length, 'worker')} are unresponsive: ${joinNames(unresponsive.slice(0, 3).map(({ id }) => id))}${unresponsive.length > 3 ? ' …' : ''}`
+  const loading = workers.filter(({ isLoading }) => isLoading).length
+  if (loading > 0) return `${plural(loading, 'worker')} ${loading === 1 ? 'is' : 'are'} loading handler modules`
   const stopping = workers.filter(({ isStopping }) => isStopping).length
   if (stopping === workers.length) return 'All workers are stopping'
   return stopping === 0
