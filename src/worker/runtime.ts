@@ -303,7 +303,10 @@ export class Runtime {
   async whenIdle(): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     const { dispatcher, services, tasks } = this
-    await untilEmpty({ dispatcher, dependencyResolver: this.engine.dependencyResolver, services, tasks, isOver })
+    const { dependencyResolver } = this.engine
+    // A worker without a usable handler sends no claims, so it would never become idle.
+    const isStuck = (): boolean => dispatcher.isQuiet && !this.mayClaim && this.pool?.hasOnDemandModules === true
+    await untilEmpty({ dispatcher, dependencyResolver, services, tasks, isOver: () => isOver() || isStuck() })
     return !isOver()
   }
 

@@ -9,7 +9,7 @@ interface UntilEmptyOptions {
   readonly services: readonly WorkerService[]
   /** The worker's background store calls. */
   readonly tasks: ReadonlySet<Promise<void>>
-  /** True once the worker is stopping or has failed. */
+  /** True once the worker is stopping, has failed or can load none of its handlers. */
   readonly isOver: () => boolean
 }
 

@@ -142,6 +142,11 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
     return this.stop()
   }
 
+  /** Unlike a module that has loaded at startup, such a module may never load. */
+  get hasOnDemandModules(): boolean {
+    return this.#options.modules.some(loadsOnDemand)
+  }
+
   /** The current number of threads and processes. */
   get size(): number {
     return [...this.#hosts].reduce((sum, host) => sum + host.members.length, 0)

@@ -33,6 +33,21 @@ export function modelsSuite({ harness }: SuiteContext): void {
     expect(folder.loads).toEqual(['search'])
   })
 
+  it('ends runUntilEmpty if its only module does not load on demand', async () => {
+    const hf = await harness().connect()
+    const job = await hf.enqueue(mail, {})
+    const handlers = [inThread(mail, new URL('./absent.mjs', import.meta.url), { load: 'onDemand' })]
+    expect(await hf.runUntilEmpty({ handlers })).toBe(0)
+    expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
+  })
+
+  it('loads a model on demand for a job of a topic', async () => {
+    const hf = await harness().connect({ topics: { photos: { partitions: 2 } } })
+    const handlers = [new ModelFolder().handler(faces, { load: 'onDemand' })]
+    await harness().worker(hf, { handlers, queues: ['photos'] })
+    expect(await (await hf.enqueue(faces, {}, { topic: 'photos', key: 'a' })).result()).toHaveProperty('copy')
+  })
+
   it('runs other jobs while an on-demand model fails to load, and explains the wait', async () => {
     const hf = await harness().connect()
     const folder = new ModelFolder()
