@@ -3,6 +3,7 @@
  * Driver and platform errors reach the user only as the `cause` of a `HoldfastError`.
  */
 import { types } from 'node:util'
+import { shareIdentity } from './error-identity.ts'
 import type { Unset } from './options/unset.ts'
 
 export type ErrorCategory = 'caller' | 'conflict' | 'lost' | 'unavailable' | 'handler' | 'internal'
@@ -139,6 +140,10 @@ export interface HoldfastErrorOptions {
  * the field, limit or id involved.
  */
 export class HoldfastError extends Error {
+  static {
+    shareIdentity(HoldfastError, 'HoldfastError')
+  }
+
   /** Identifies the problem. Codes do not change between releases. */
   readonly code: ErrorCode
   /** The kind of problem, such as `caller` for a mistake in your code or `unavailable` for a store outage. */
@@ -167,6 +172,10 @@ export function isHoldfastError(error: unknown): error is HoldfastError {
 
 /** Throw this from a handler when a retry cannot help. The job is dead-lettered immediately. */
 export class PermanentError extends Error {
+  static {
+    shareIdentity(PermanentError, 'PermanentError')
+  }
+
   /** The code of the failure. Default `PERMANENT_ERROR`. */
   readonly code: string
   /** Marks the error as not retryable. */
@@ -186,6 +195,10 @@ export class PermanentError extends Error {
  * `RateLimited`. The default `message` is that of `cause`.
  */
 export class RetryAfter extends Error {
+  static {
+    shareIdentity(RetryAfter, 'RetryAfter')
+  }
+
   /** The delay before the retry. An empty string means that the retry policy chooses the delay. */
   readonly delay: number | string
 

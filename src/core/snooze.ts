@@ -1,6 +1,7 @@
 /** The errors that a handler throws to run its job again later, without failing and without using an attempt. */
 import { types } from 'node:util'
 import { systemClock } from './clock.ts'
+import { shareIdentity } from './error-identity.ts'
 import { causeOf, invalidArgument } from './errors.ts'
 import type { SnoozeScope } from './job.ts'
 import { show } from './options/config.ts'
@@ -26,6 +27,10 @@ function validDelay(delay: number | string | Date | null | undefined): number | 
  * and uses no attempt. Its deadline still applies. An invalid delay throws `INVALID_DURATION`.
  */
 export class Snooze extends Error {
+  static {
+    shareIdentity(Snooze, 'Snooze')
+  }
+
   /** The delay, as a duration or an ISO 8601 time. */
   readonly delay: number | string
   /**
@@ -54,6 +59,10 @@ export class Snooze extends Error {
  * is null or invalid, the pause lasts 30 seconds. If `retryAfter` is zero or in the past, the pause lasts one second.
  */
 export class RateLimited extends Error {
+  static {
+    shareIdentity(RateLimited, 'RateLimited')
+  }
+
   /** The length of the pause, as a duration, a time or a header value. */
   readonly delay: number | string
   /**
