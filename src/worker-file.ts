@@ -27,7 +27,7 @@ let cachedPath: string | null = null
  * Returns the path of the entry point, or throws DEPENDENCY_MISSING. The path is cached once found. If a deployment
  * removes the file later, the replacement thread or process fails to start and reports the error itself.
  */
-export function workerFile(): string {
+export function workerFile(alternative: string = ''): string {
   if (cachedPath !== null) return cachedPath
   const extension = /\.[cm]?js$/.exec(new URL(MODULE_URL).pathname)?.[0] ?? '.js'
   const path = fileURLToPath(new URL(`./holdfast-worker${extension}`, MODULE_URL))
@@ -37,7 +37,7 @@ export function workerFile(): string {
   }
   throw new HoldfastError(
     'DEPENDENCY_MISSING',
-    `${path} does not exist. Holdfast needs it to start threads and processes. If you use a bundler, add 'holdfast/worker' as an entry point named 'holdfast-worker'; see docs/operations/bundling.md`,
+    `${path} does not exist. Holdfast needs it to start threads and processes. If you use a bundler, add 'holdfast/worker' as an entry point named 'holdfast-worker'; see docs/operations/bundling.md${alternative}`,
     { details: { dependency: 'holdfast/worker', path, outcome: 'refused' } },
   )
 }
@@ -86,14 +86,19 @@ export interface StoreThread {
 /** Loading the driver would grow the young generation, which the lease thread hardly uses afterwards. */
 const LEASE_THREAD_LIMITS = { resourceLimits: { maxYoungGenerationSizeMb: 6 } }
 
+/** The lease thread cannot start from the application's bundle instead, because that would run the application again. */
+const WITHOUT_LEASE_THREAD =
+  '. To run inline handlers from a single file, set the worker or consumer option `maxBlocked: 0`. A handler must then not block the event loop until its lease expires'
+
 /** Starts a thread of a store, even if libuv's pool is full. */
 export function startStoreThread(role: WorkerRole, data: object, onError: (error: Error) => void): StoreThread {
+  const file = workerFile(role === 'lease-keeper' ? WITHOUT_LEASE_THREAD : '')
   const lock = createLoadLock()
   const options = { workerData: { ...data, holdfastLoadLock: lock } }
   const limits = role === 'lease-keeper' ? LEASE_THREAD_LIMITS : {}
   const worker = REQUIRES_MODULES
-    ? startHelperThread(REQUIRE_ENTRY, { ...options, ...limits, eval: true, argv: [role, workerFile()] }, onError)
-    : startHelperThread(workerFile(), { ...options, argv: [role] }, onError)
+    ? startHelperThread(REQUIRE_ENTRY, { ...options, ...limits, eval: true, argv: [role, file] }, onError)
+    : startHelperThread(file, { ...options, argv: [role] }, onError)
   guardExit(worker, lock)
   return {
     worker,

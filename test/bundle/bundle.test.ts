@@ -73,6 +73,29 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
   })
 })
 
+it('runs an inline worker from a single file with the option that its error names', async () => {
+  const contents = `import { connect, defineJob, handle } from 'holdfast'
+    async function main() {
+      const hf = await connect(process.env.STORE, { namespace: 'single-' + process.pid })
+      const job = defineJob('single')
+      let runs = 0
+      const handlers = [handle(job, () => (runs += 1))]
+      const { message } = await hf.worker({ handlers }).catch((error) => error)
+      await hf.enqueue(job, null)
+      await hf.runUntilEmpty({ handlers, maxBlocked: 0 })
+      await hf.close()
+      console.log(JSON.stringify({ message, runs }))
+    }
+    main()`
+  const outdir = join(home, 'single')
+  const options = { ...RECIPES.cjs, entryPoints: [], stdin: { contents, resolveDir: project } }
+  await bundle({ project, outdir, options })
+  for (const store of ['postgres', 'redis'] as const) {
+    const said = await runBundle(join(outdir, 'stdin.cjs'), { STORE: urlOf(store) })
+    expect(said).toEqual({ message: expect.stringContaining('maxBlocked: 0'), runs: 1 })
+  }
+})
+
 it('uses the recipes in docs/operations/bundling.md', () => {
   const page = readFileSync(join(ROOT, 'docs/operations/bundling.md'), 'utf8')
   const { esm, cjs } = RECIPES
