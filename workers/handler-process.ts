@@ -14,7 +14,7 @@ import { MainChannel, type MainPort } from './main-channel.ts'
 import type { MemberData } from './member-protocol.ts'
 import { ModuleLoader } from './module-loader.ts'
 import { ModuleRunner } from './module-runner.ts'
-import { beginOutput, capOutput } from './output-cap.ts'
+import { unbufferProcessOutput } from './output-cap.ts'
 import { endDetachedPrograms, endGroup, type RunningAttempt } from './process-group.ts'
 import { StartedPrograms } from './started-programs.ts'
 
@@ -111,7 +111,6 @@ function receive(message: ProcessMessage): void {
       return
     case 'load':
     case 'teardown':
-      beginOutput()
       void member?.loader.serve(message).then((served) => post({ type: 'served', reply: served }))
       return
     case 'run': {
@@ -128,7 +127,6 @@ function receive(message: ProcessMessage): void {
 }
 
 async function run(request: RunRequest): Promise<void> {
-  beginOutput()
   if (member === null || attempt === null) return
   attempt.task[0] = request.task
   const outcome = await member.runner.run(request)
@@ -168,7 +166,7 @@ function restoreListeners(): void {
 }
 
 if (send === undefined) throw new Error('this file runs as a child process only')
-capOutput()
+unbufferProcessOutput()
 restoreListeners()
 // An explicit `ref()` keeps the process alive even if a handler removes the listeners. Bun has no such method.
 process.channel?.ref?.()

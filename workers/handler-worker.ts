@@ -10,14 +10,14 @@ import { MainChannel } from './main-channel.ts'
 import type { MemberData, MemberReply, MemberRequest, ThreadCommand } from './member-protocol.ts'
 import { ModuleLoader } from './module-loader.ts'
 import { ModuleRunner } from './module-runner.ts'
-import { beginOutput, capMessages, capOutput } from './output-cap.ts'
+import { capMessages, redirectThreadOutput, resetMessageCount } from './output-cap.ts'
 import { StartedPrograms } from './started-programs.ts'
 
 // Captured before any handler module loads, because a module may replace `process.exit`.
 const exit = process.exit.bind(process)
-capOutput()
 
 const channel = new MessageChannel()
+redirectThreadOutput(workerData.holdfastOutput, () => channel.port1.postMessage({ type: 'printed' }))
 const consumedLines = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 const mainChannel = new MainChannel(channel.port1, consumedLines)
 const data = workerData as MemberData
@@ -32,7 +32,7 @@ process.once('exit', () => mainChannel.flush())
 
 /** piscina calls this for each task. */
 export function onTask(message: MemberRequest | ThreadCommand | RunMessage): Promise<MemberReply | RunReply> | null {
-  beginOutput()
+  resetMessageCount()
   if (!('type' in message)) return runner.run(decodeRun(message))
   if (message.type === 'start') return null
   return message.type === 'exit' ? exit() : loader.serve(message)

@@ -1,53 +1,42 @@
 /**
- * Limits what a handler writes to stdout and stderr, which are forwarded to the main process. A flood of output must
- * not fill a disk or block the main event loop. It also limits the messages that a handler posts to `parentPort`, which
- * the main thread ignores. Output that bypasses Node's streams is limited, where possible, in
- * `src/actors/pool/handler-process.ts`.
+ * Makes a handler's writes to stdout and stderr synchronous. Output then cannot pile up in the thread or process, and
+ * survives when that is killed. `src/actors/pool/output-forwarder.ts` reads the output. This file also limits the
+ * messages that a handler posts to `parentPort`, which the main thread ignores.
  */
+import type { Writable } from 'node:stream'
 import type { MessagePort } from 'node:worker_threads'
-
-/** The limit per attempt for both streams together. */
-const BYTES_MAX = 64 * 1024
-const TRUNCATION_NOTICE = `\n[output truncated: this attempt wrote more than ${BYTES_MAX} bytes]\n`
+import type { OutputMemory } from '../src/actors/pool/output-forwarder.ts'
+import { OutputPipe } from '../src/actors/pool/output-pipe.ts'
+import { RUNTIME } from '../src/core/runtime.ts'
 
 /** The limit per attempt. */
 const MESSAGES_MAX = 1_000
 
-let writtenBytes = 0
 let postedMessages = 0
 
-/** Resets the limits for a new attempt. */
-export function beginOutput(): void {
-  writtenBytes = 0
+export function resetMessageCount(): void {
   postedMessages = 0
 }
 
-function sizeOf(chunk: unknown): number {
-  if (typeof chunk === 'string') return Buffer.byteLength(chunk)
-  return ArrayBuffer.isView(chunk) ? chunk.byteLength : 0
-}
-
-function cap(stream: NodeJS.WriteStream): void {
-  const write = stream.write.bind(stream) as (...args: unknown[]) => boolean
-  const capped = (chunk: unknown, ...rest: unknown[]): boolean => {
-    const bytesBefore = writtenBytes
-    writtenBytes += sizeOf(chunk)
-    if (writtenBytes <= BYTES_MAX) return write(chunk, ...rest)
-    const onWritten = rest.find((each) => typeof each === 'function') as (() => void) | undefined
-    if (bytesBefore > BYTES_MAX) {
-      if (onWritten !== undefined) process.nextTick(onWritten)
-      return true
-    }
-    const buffer = typeof chunk === 'string' ? Buffer.from(chunk) : Buffer.from(chunk as Uint8Array)
-    write(buffer.subarray(0, BYTES_MAX - bytesBefore))
-    return onWritten === undefined ? write(TRUNCATION_NOTICE) : write(TRUNCATION_NOTICE, onWritten)
+function redirect(stream: Writable, pipe: OutputPipe, announce: () => void): void {
+  // A thread's stream has no `_write` of its own, so single writes arrive here too.
+  stream._writev = (chunks, onWritten): void => {
+    for (const { chunk, encoding } of chunks)
+      pipe.write(typeof chunk === 'string' ? Buffer.from(chunk, encoding) : chunk, announce)
+    onWritten()
   }
-  stream.write = capped as typeof stream.write
 }
 
-export function capOutput(): void {
-  cap(process.stdout)
-  cap(process.stderr)
+/** The threads of Bun and Deno keep their own streams, which are not built like those of Node. */
+export function redirectThreadOutput(memory: OutputMemory, announce: () => void): void {
+  if (RUNTIME !== 'Node') return
+  redirect(process.stdout, new OutputPipe(memory.stdout), announce)
+  redirect(process.stderr, new OutputPipe(memory.stderr), announce)
+}
+
+/** Node has no public API for this, but makes the same call for terminals, and for pipes on Windows. */
+export function unbufferProcessOutput(): void {
+  for (const stream of [process.stdout, process.stderr]) Reflect.get(stream, '_handle')?.setBlocking?.(true)
 }
 
 /** Makes the port drop messages beyond the limit. */

@@ -288,7 +288,7 @@ describe('a process', () => {
   })
 })
 
-it.each(KINDS)('forwards the output of a handler in a %s up to a limit per attempt', (isolation) => {
+it.each(KINDS)('forwards all output of a handler in a %s', (isolation) => {
   const built = (file: string): string => JSON.stringify(pathToFileURL(join(dist, 'src', file)).href)
   const script = join(folder, 'main.mjs')
   writeFileSync(
@@ -310,9 +310,9 @@ it.each(KINDS)('forwards the output of a handler in a %s up to a limit per attem
   const { status, stdout, stderr } = spawnSync(process.execPath, [script], { encoding: 'utf8', timeout: TOTAL_MS })
   expect(status).toBe(0)
   const lines = (stdout + stderr).split('\n')
-  expect(lines.filter((line) => line.includes('output truncated'))).toHaveLength(1)
+  expect(lines.filter((line) => line.includes('output truncated'))).toHaveLength(0)
   expect(lines.filter((line) => /^(out|err) 0$/.test(line))).toHaveLength(2 * 3)
-  expect(stdout.length + stderr.length).toBeLessThan(66 * 1024)
+  expect(lines.filter((line) => /^(out|err) \d+$/.test(line))).toHaveLength(2 * 10_002)
 })
 
 it.each(KINDS)('a %s has source maps enabled if its worker does', async (isolation) => {

@@ -17,7 +17,7 @@ import { RUNTIME } from '../../core/runtime.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import { type WorkerRole, workerFile } from '../../worker-file.ts'
 import { type LimitedProcess, type MemoryMonitor, recycleAboveMb } from './memory-monitor.ts'
-import { OutputForwarder } from './output-forwarder.ts'
+import { ProcessForwarder } from './output-forwarder.ts'
 import { EXIT_GRACE_MS, inheritedFlags, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
 import { SEMI_SPACES } from './thread-limits.ts'
 import { MEMORY_LIMIT, type PoolRun, runMessage } from './thread-run.ts'
@@ -53,7 +53,7 @@ const withoutHeapPercentage = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => ({
 
 export class HandlerProcess extends PoolMember implements LimitedProcess {
   readonly #child: ChildProcess
-  readonly #output: OutputForwarder
+  readonly #output: ProcessForwarder
   /** Null if the process has no memory limit. */
   readonly #memory: MemoryMonitor | null
   #recycleAboveMb = Number.POSITIVE_INFINITY
@@ -75,7 +75,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
       detached: HAS_GROUPS,
     })
     this.#child = child
-    this.#output = new OutputForwarder(child.stdout, child.stderr)
+    this.#output = new ProcessForwarder(child.stdout, child.stderr, timers)
     child.on('message', (message: unknown) => this.#receive(message))
     // A handler may keep a disconnected process busy.
     child.once('disconnect', () => {
@@ -145,7 +145,6 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
 
   protected sendRequest(request: MemberRequest): void {
     if (request.type === 'load') this.#memory?.watch(this)
-    this.#output.begin()
     this.post(request)
   }
 
@@ -161,7 +160,6 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
     }
     this.mayHaveStarted = false
     this.#expectConfirmation(run)
-    this.#output.begin()
     this.#memory?.watch(this)
     this.#keepAliveHandle?.ref()
   }
@@ -195,6 +193,12 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
     const child = this.#child
     this.isEnding = true
     if (HAS_GROUPS && child.pid !== undefined) sendSignal(-child.pid, 'SIGKILL')
+    if (this.#output.finish()) this.#afterChannelDrained(() => this.#exitAfterMessages())
+    else this.#exitAfterMessages()
+  }
+
+  #exitAfterMessages(): void {
+    const child = this.#child
     if (!child.connected) {
       this.onExit()
       return

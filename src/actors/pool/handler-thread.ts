@@ -18,6 +18,7 @@ import { sendSignal } from '../../core/programs/kill-programs.ts'
 import { ownSession } from '../../core/programs/process-table.ts'
 import { RUNTIME } from '../../core/runtime.ts'
 import { MODULE_URL, type WorkerRole, workerFile } from '../../worker-file.ts'
+import { ThreadForwarder } from './output-forwarder.ts'
 import { EXIT_GRACE_MS, inheritedFlags, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
 import { resourceLimitsOf, startWithLimits } from './thread-limits.ts'
 import { type PoolRun, runMessage } from './thread-run.ts'
@@ -35,6 +36,7 @@ export class HandlerThread extends PoolMember {
   readonly #piscina: Piscina
   readonly #thread: Worker
   readonly #loadLock = createHeldLoadLock()
+  readonly #output = new ThreadForwarder(this.options.timers)
   #port: MessagePort | null = null
   #onPort: () => void = () => undefined
   readonly #portArrived = new Promise<void>((resolve) => {
@@ -63,7 +65,7 @@ export class HandlerThread extends PoolMember {
       recordTiming: false,
       execArgv: inheritedFlags(),
       env,
-      workerData: { ...this.data, holdfastLoadLock: this.#loadLock },
+      workerData: { ...this.data, holdfastLoadLock: this.#loadLock, holdfastOutput: this.#output.memory },
       ...resourceLimitsOf(options.isolation),
     })
     this.#piscina.on('message', (message: unknown) => this.#acceptPort(message)).on('error', () => undefined)
@@ -156,9 +158,10 @@ export class HandlerThread extends PoolMember {
 
   #drain(): void {
     const port = this.#port
-    if (port === null) return
-    for (let entry = receiveMessageOnPort(port); entry !== undefined; entry = receiveMessageOnPort(port))
-      this.#receive(entry.message)
+    if (port !== null)
+      for (let entry = receiveMessageOnPort(port); entry !== undefined; entry = receiveMessageOnPort(port))
+        this.#receive(entry.message)
+    this.#output.flush()
   }
 
   /** Registers the port that the thread posts to its parent. Other messages come from handler code and are ignored. */
@@ -175,7 +178,9 @@ export class HandlerThread extends PoolMember {
 
   /** Lines of finished runs count too, because the thread's window reopens only when they are acknowledged. */
   #receive(message: unknown): void {
-    if (Object(message).type === 'log') {
+    const { type } = Object(message)
+    if (type === 'printed') this.#output.flushSoon()
+    else if (type === 'log') {
       this.#unacknowledgedLines += 1
       this.#acknowledgeTimer ??= this.options.timers.set(() => this.#onAcknowledgeDue(), ACKNOWLEDGE_AFTER_MS, true)
     }
