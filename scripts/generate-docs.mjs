@@ -94,8 +94,10 @@ Holdfast has two sets of codes. [API errors](#api-errors) are thrown to your cod
 ## API errors
 
 Holdfast throws and rejects with a \`HoldfastError\`. It has the fields \`code\`, \`category\`, \`retryable\`, \`cause\` and
-\`details\` (the field, limit or id involved). Match on \`code\`, because message text can change. Prefer
-\`isHoldfastError(error)\` to \`instanceof\`: it also recognizes errors from another copy of the package.
+\`details\` (the field, limit or id involved). Match on \`code\`, because message text can change.
+
+\`instanceof\` recognizes a \`HoldfastError\`, \`PermanentError\`, \`RetryAfter\`, \`Snooze\` or \`RateLimited\` from another copy of
+the package. Your own subclass matches only its own instances.
 
 An "abort reason" is the value of \`ctx.signal.reason\` in a handler that was aborted.
 
