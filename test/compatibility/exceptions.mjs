@@ -17,11 +17,6 @@ export const EXCEPTIONS = {
       title: `an idle fleet > checks the memory once at first, and after a holder is ${fault}`,
       corrects: 'A task holder that started no job stopped checking the memory, while other processes filled Redis.',
     })),
-    ...['thread', 'process'].map((kind) => ({
-      file: 'test/pool/isolation.test.ts',
-      title: `forwards the output of a handler in a ${kind} up to a limit per attempt`,
-      corrects: "An attempt's console output was dropped after 64 KiB, including its final summary.",
-    })),
     ...[6, 7].flatMap((version) => [
       {
         file: 'test/ai/server-approval.test.ts',
