@@ -106,6 +106,7 @@ function receive(message: ProcessMessage): void {
   switch (message.type) {
     case 'start':
       member = createMember(message)
+      restoreListeners()
       attempt = { memberId: message.id, task: new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT)) }
       parentWatch.postMessage(attempt)
       return
@@ -183,3 +184,4 @@ const parentWatch = startHelperThread(
   (cause) => crash(new Error(`the thread that watches the worker failed: ${cause.message}`, { cause })),
 )
 parentWatch.unref()
+post({ type: 'listening' })

@@ -51,6 +51,7 @@ export type ProcessMessage =
  * of a run starts, so a run without it has not started. `dying` reports an uncaught exception before the process exits.
  */
 export type FromProcess =
+  | { readonly type: 'listening' }
   | ProgramMessage
   | { readonly type: 'served'; readonly reply: MemberReply }
   | { readonly type: 'taken'; readonly task: number }

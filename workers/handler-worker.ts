@@ -27,6 +27,12 @@ const runner = new ModuleRunner(loader.loaded, mainChannel, programs)
 const portMessage: PortMessage = { type: 'holdfast.port', port: channel.port2, consumedLines }
 parentPort?.postMessage(portMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)
+// Under `node --watch`, Node reports each file that it loads through `process.send`, which a thread lacks.
+if (process.env.WATCH_REPORT_DEPENDENCIES !== undefined)
+  process.send = (message: unknown): boolean => {
+    channel.port1.postMessage(message)
+    return true
+  }
 // A handler may exit the thread while log lines are still buffered.
 process.once('exit', () => mainChannel.flush())
 

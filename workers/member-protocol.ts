@@ -12,6 +12,8 @@ export interface MemberData {
   readonly modules: readonly string[]
   readonly uses: readonly ModuleUse[]
   readonly limits: ProcessLimits
+  /** The preloads that it has inherited from the worker's command line. */
+  readonly preloads: readonly string[]
 }
 
 /** What one `inThread()` call expects of its module. `entity` is undefined for a job definition. */
@@ -36,6 +38,8 @@ export type ThreadCommand = { readonly type: 'start' } | { readonly type: 'exit'
 export interface MemberReply {
   /** Why the request failed, or null if it succeeded. */
   readonly problem: string | null
+  /** Set if Node's flags may be the reason why a load failed. `resolve` means that Node cannot find or read a file. */
+  readonly failedAt?: 'resolve' | 'import' | 'exit' | 'timeout' | undefined
   /** How long the `setup()` of the loaded module took. Null if it exports none. */
   readonly setupMs?: number | null
   readonly hasTeardown?: boolean

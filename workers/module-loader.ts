@@ -9,6 +9,7 @@ import type { OpenTransaction } from '../src/transactions/caller-transaction.ts'
 import { type ExportedEntity, exportedEntities, findExportProblem, type ModuleHandler } from './entity-runner.ts'
 import type { MemberData, MemberReply, MemberRequest } from './member-protocol.ts'
 import { addonAdvice } from './native-addons.ts'
+import { containPreloads } from './preloads.ts'
 import type { ModuleSetup } from './thread-transport.ts'
 
 export interface LoadedModule extends ModuleSetup {
@@ -60,13 +61,13 @@ function readMiddleware(namespace: object): readonly Middleware[] {
   }
 }
 
-async function importHandlerModule(href: string): Promise<object> {
-  try {
-    return await importModule(href)
-  } catch (error) {
-    const isMissing = toFailure(error).code === 'ERR_MODULE_NOT_FOUND' && Reflect.get(Object(error), 'url') === href
-    throw new Error(isMissing ? 'the file does not exist' : `failed to load: ${describeError(error)}`)
-  }
+const UNRESOLVED = /MODULE_NOT_FOUND$|^ERR_(UNKNOWN_FILE_EXTENSION|UNSUPPORTED_|REQUIRE_ESM)/
+
+function importFailure(href: string, error: unknown): MemberReply {
+  const { code, url, cause } = Object(error)
+  if (code === 'ERR_MODULE_NOT_FOUND' && url === href) return { problem: problemIn(href, 'the file does not exist') }
+  const failedAt = UNRESOLVED.test(String(code ?? cause?.code)) ? 'resolve' : 'import'
+  return { problem: problemIn(href, `failed to load: ${describeError(error)}`), failedAt }
 }
 
 export class ModuleLoader {
@@ -78,15 +79,21 @@ export class ModuleLoader {
 
   constructor(data: MemberData) {
     raiseProcessLimits(data.limits)
+    containPreloads(data.preloads)
     this.#data = data
   }
 
   serve(request: MemberRequest): Promise<MemberReply> {
     if (request.type === 'teardown') return this.#teardown()
     const href = this.#data.modules[request.moduleIndex] ?? ''
-    return this.#load(request.moduleIndex, href).catch((error: unknown) => ({
-      problem: problemIn(href, toFailure(error).message),
-    }))
+    return importModule(href)
+      .then(
+        (namespace) => this.#load(request.moduleIndex, href, namespace),
+        (error: unknown) => importFailure(href, error),
+      )
+      .catch((error: unknown) => ({
+        problem: problemIn(href, toFailure(error).message),
+      }))
   }
 
   async #teardown(): Promise<MemberReply> {
@@ -109,8 +116,7 @@ export class ModuleLoader {
    * Node caches imports, so a module that has thrown while loading keeps throwing for the life of this thread or
    * process.
    */
-  async #load(moduleIndex: number, href: string): Promise<MemberReply> {
-    const namespace = await importHandlerModule(href)
+  async #load(moduleIndex: number, href: string, namespace: object): Promise<MemberReply> {
     const handler = readExport(namespace, 'default') ?? Reflect.get(namespace, 'default')
     // A function can be checked only after `setup()`, in which a Nest thread module finds its entities.
     if (typeof handler !== 'function') this.#checkExport(href, handler)

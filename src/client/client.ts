@@ -22,6 +22,7 @@ import { areTimersReal, systemClock, systemTimers } from '../core/clock.ts'
 import { HoldfastError } from '../core/errors.ts'
 import { EVENT_TYPE, EVENTS_QUEUE } from '../core/event-names.ts'
 import type { AttemptRecord, JobDefinition, JobDetail, JobId } from '../core/job.ts'
+import { PRELOADING } from '../core/node-flags.ts'
 import type { Unset } from '../core/options/unset.ts'
 import { systemRandom } from '../core/random.ts'
 import { SlowLink } from '../core/time/slow-link.ts'
@@ -303,6 +304,13 @@ export async function connect(
   options: ConnectOptions = {},
 ): Promise<Holdfast> {
   const parsed = parseConnectOptions(options)
+  // Otherwise a preload that starts a worker would start another one in each handler thread and process.
+  if (process.env[PRELOADING] !== undefined)
+    throw new HoldfastError(
+      'INVALID_STATE',
+      'an inherited preload cannot call connect() in a handler thread or process',
+      { details: { isPreloading: true } },
+    )
   if (!areTimersReal())
     throw new HoldfastError(
       'TIMERS_REPLACED',

@@ -1,7 +1,6 @@
 /**
- * Imports a handler module, which may be TypeScript. It tries Node first and falls back to tsx if the project has it
- * installed. The fallback is needed because threads do not inherit the main program's loader, and Node neither
- * transpiles TypeScript syntax nor resolves `./other.js` to a `.ts` file.
+ * Imports a handler module, which may be TypeScript. It uses Node and the loaders that Node was started with. Without a
+ * loader, as under Vitest, Jest or `holdfast work`, it falls back to tsx if the project has it installed.
  */
 import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -22,12 +21,17 @@ export async function importModule(href: string): Promise<object> {
   const path = fileURLToPath(href)
   const source = sourceOf(path)
   const sourceUrl = source === path ? href : pathToFileURL(source).href
+  // Node's type stripping would take the file away from ts-node, and compile it by other rules.
+  const required = tsNode() === undefined ? null : requireWithHook(source)
+  if (required !== null) return required
   try {
     return (await import(sourceUrl)) as object
   } catch (error) {
     if (!needsLoader(error, sourceUrl)) throw isTreatedAsCommonJs(error) ? withEsModuleHint(error) : error
-    const tsImport = await findTsx(sourceUrl)
-    if (tsImport !== null) return tsImport(sourceUrl, sourceUrl)
+    const api = tsxApiUrl(sourceUrl)
+    if (api !== null) return ((await import(api)) as TsxApi).tsImport(sourceUrl, sourceUrl)
+    const compiled = requireWithHook(source)
+    if (compiled !== null) return compiled
     const advice = `Node ${process.versions.node} cannot load this module without a loader: install tsx in the project, or build the module`
     throw new Error(`${(error as Error).message}; ${advice}`, { cause: error })
   }
@@ -52,16 +56,37 @@ function withEsModuleHint(cause: SyntaxError): SyntaxError {
   return new SyntaxError(`${cause.message}; ${advice}`, { cause })
 }
 
-type TsImport = (href: string, parent: string) => Promise<object>
+interface TsNode {
+  readonly configFilePath?: string
+  readonly options: { readonly transpileOnly?: boolean }
+}
 
-async function findTsx(href: string): Promise<TsImport | null> {
-  let path: string
+export const tsNode = (): TsNode | undefined => Reflect.get(process, Symbol.for('ts-node.register.instance'))
+
+/** Loaders such as `ts-node/register` apply only to `require`. Returns null without one, and for an ES module. */
+function requireWithHook(path: string): object | null {
+  const load = createRequire(path)
+  if (!/\.c?tsx?$/.test(path) || load.extensions['.ts'] === undefined) return null
   try {
-    path = createRequire(href).resolve('tsx/esm/api')
+    const exported: object = load(path)
+    return { ...exported, default: exported }
+  } catch (error) {
+    if (error instanceof SyntaxError || /^ERR_REQUIRE_/.test(Object(error).code)) return null
+    throw error
+  }
+}
+
+interface TsxApi {
+  tsImport(href: string, parent: string): Promise<object>
+}
+
+/** Returns null if tsx is not installed for the file `from`. */
+export function tsxApiUrl(from: string): string | null {
+  try {
+    const path = createRequire(from).resolve('tsx/esm/api')
+    // `require.resolve` finds the CommonJS build, which Node 20 cannot use.
+    return pathToFileURL(path.replace(/\.cjs$/, '.mjs')).href
   } catch {
     return null
   }
-  // `require.resolve` finds the CommonJS build, which Node 20 cannot use.
-  const api = (await import(pathToFileURL(path.replace(/\.cjs$/, '.mjs')).href)) as { readonly tsImport: TsImport }
-  return api.tsImport
 }

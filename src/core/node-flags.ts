@@ -9,15 +9,37 @@ function wordsOf(options: string): readonly string[] {
 const LONG_NAMES: Readonly<Record<string, string>> = { '-r': '--require', '-C': '--conditions' }
 
 /** Returns each flag as `--name` or `--name=value`. A later flag overrides an earlier one. */
-export function nodeFlags(): readonly string[] {
+export function parseFlags(words: readonly string[]): readonly string[] {
   const flags: string[] = []
-  for (const word of [...wordsOf(process.env.NODE_OPTIONS ?? ''), ...process.execArgv]) {
+  for (const word of words) {
     if (word.startsWith('-'))
       flags.push(word.replace(/^[^=]+/, (name) => LONG_NAMES[name] ?? name.replaceAll('_', '-')))
-    else flags.push(`${flags.pop()}=${word}`)
+    else if (flags.length > 0) flags.push(`${flags.pop()}=${word}`)
   }
   return flags
 }
+
+export const nodeFlags = (): readonly string[] =>
+  parseFlags([...wordsOf(process.env.NODE_OPTIONS ?? ''), ...process.execArgv])
+
+/** Returns the module that a flag loads before the entry point, or null. */
+export const preloadOf = (flag: string): string | null =>
+  /^--(?:require|import|(?:experimental-)?loader)=(.+)/s.exec(flag)?.[1] ?? null
+
+/** This environment variable is set while a handler thread or process runs the preloads that it has inherited. */
+export const PRELOADING = 'HOLDFAST_PRELOADING'
+
+function workingDirectory(): string {
+  try {
+    return process.cwd()
+  } catch {
+    // The folder has been deleted.
+    return '/'
+  }
+}
+
+/** The working directory when Holdfast was loaded. */
+export const FIRST_FOLDER: string = /* @__PURE__ */ workingDirectory()
 
 /** Returns 0 if the flag is not set. */
 export function numericFlag(name: string): number {

@@ -317,6 +317,12 @@ export const WARNINGS = {
     advice: 'Await `result.text`',
     repeat: EVERY_TIME,
   },
+  NODE_FLAGS_SKIPPED: {
+    action: 'configure',
+    meaning: "A handler module loaded only without some of the worker's Node flags, such as a preload",
+    advice: 'Fix the error in the message, or choose the [flags](workers.md#node-flags) with `execArgv`',
+    repeat: RATE_LIMITED,
+  },
   NO_FSYNC: {
     action: 'fixStore',
     meaning: 'PostgreSQL does not flush writes to disk, so a machine crash can corrupt the database',

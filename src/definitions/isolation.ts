@@ -50,6 +50,11 @@ export interface IsolationOptions {
    * variables only in a process.
    */
   readonly env?: EnvironmentOption | Unset
+  /**
+   * The Node flags of each thread or process, such as `['--import', './instrument.js']`. They replace the flags of the
+   * worker's command line, so `[]` inherits none. `NODE_OPTIONS` still applies. Default: the worker's flags.
+   */
+  readonly execArgv?: readonly string[] | Unset
   /** Time limit for importing the module and running its `setup()`, 1 ms to 24 days. Default 10 min. */
   readonly setupTimeout?: Duration | Unset
   /**
@@ -83,6 +88,8 @@ export interface Isolation {
   readonly maxMemoryMb: number | null
   /** Time limit for importing a module and running its `setup()`, in milliseconds. */
   readonly setupTimeoutMs: number
+  /** The `execArgv` option, or null. */
+  readonly execArgv: readonly string[] | null
   /** The `env` option, or null. */
   readonly env: Environment | ((resources: Resources) => Environment) | null
   /** The resources that each thread or process holds until it exits, or null. */
@@ -102,6 +109,7 @@ const OPTIONS = new Set([
   'maxJobsPerThread',
   'maxMemoryMb',
   'env',
+  'execArgv',
   'setupTimeout',
   'holds',
   'load',
@@ -130,8 +138,21 @@ function parseTimer(value: Duration | undefined, field: string): number | null {
 const unsupported = (field: string, problem: string, details: object): HoldfastError =>
   new HoldfastError('UNSUPPORTED', `${field}: ${problem}`, { details: { field, ...details } })
 
+function parseExecArgv(value: unknown): readonly string[] | null {
+  if (value === undefined) return null
+  const isValid = (word: unknown, index: number, words: readonly string[]): boolean =>
+    typeof word === 'string' &&
+    !word.includes('\0') &&
+    (word.startsWith('-') || /^-[^=]+$/.test(words[index - 1] ?? ''))
+  if (!Array.isArray(value) || ![...value].every(isValid))
+    throw invalidArgument('execArgv', `expected an array of Node flags, such as ['--import', './instrument.js']`)
+  if (RUNTIME === 'Node' || value.length === 0) return Object.freeze([...value])
+  const problem = `this option is not supported on ${RUNTIME}. Remove it, or run the worker on Node`
+  throw unsupported('execArgv', problem, { runtime: RUNTIME })
+}
+
 /** Rejects the limits that would have no effect. */
-function requireEnforced(limits: Omit<Isolation, 'key' | 'env' | 'holds'>): void {
+function requireEnforced(limits: Omit<Isolation, 'key' | 'env' | 'execArgv' | 'holds'>): void {
   const { platform } = process
   if (limits.maxMemoryMb !== null && limits.kind === 'thread') {
     const problem = `a thread has no resident memory of its own. Set isolation: 'process', or use maxHeapMb`
@@ -170,8 +191,10 @@ export function parseIsolation(options: IsolationOptions, field: string): Isolat
   requireEnforced(limits)
   const { env, key } = parseEnvironmentOption(options.env)
   const holds = parseNeeds(options.holds, `${field}.holds`, '{ memoryGb: 4 }')
+  const execArgv = parseExecArgv(options.execArgv)
   const settings = [...Object.values(limits), key, ...Object.entries(holds ?? {}).sort()]
-  return Object.freeze({ ...limits, env, holds, key: settings.join() })
+  if (execArgv !== null) settings.push(JSON.stringify(execArgv))
+  return Object.freeze({ ...limits, env, execArgv, holds, key: settings.join() })
 }
 
 /** Rejects relative paths, which would resolve against the working directory and not against the caller's file. */

@@ -281,8 +281,8 @@ describe('a process', () => {
     expect(output(await pool.act('echo', { value: 1 }))).toBe(1)
   })
 
-  it('sees no Node flags except its limits', async () => {
-    const pool = await opened({ isolation: 'process', maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2 })
+  it('sees no Node flags except its limits if execArgv is empty', async () => {
+    const pool = await opened({ isolation: 'process', maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2, execArgv: [] })
     const { flags } = output(await pool.act('limits')) as { flags: string[] }
     expect(flags).toEqual(['--max-old-space-size=64', '--max-semi-space-size=4', '--stack-size=2048'])
   })

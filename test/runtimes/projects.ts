@@ -58,6 +58,15 @@ export async function installTools(): Promise<void> {
   await install('tools', [...nodes, 'bun', 'deno', 'publint', '@arethetypeswrong/cli', 'better-sqlite3@13'])
 }
 
+/** Installs tsx, ts-node, Vitest, pnpm and Node 24 next to the package. */
+export const createToolProject = (tarball: string): Promise<string> =>
+  createProject(
+    'parity',
+    tarball,
+    ['tsx@4', 'ts-node@10', 'typescript@5', 'vitest@4', 'pnpm@10', `node24@npm:${NODE_PACKAGE}@24`],
+    [],
+  )
+
 /** Returns the path of the tarball. */
 export async function pack(): Promise<string> {
   mkdirSync(HOME, { recursive: true })

@@ -16,11 +16,13 @@ import { sendSignal } from '../../core/programs/kill-programs.ts'
 import { RUNTIME } from '../../core/runtime.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
 import { type WorkerRole, workerFile } from '../../worker-file.ts'
+import { inspectorFlags } from './inherited-flags.ts'
 import { type LimitedProcess, type MemoryMonitor, recycleAboveMb } from './memory-monitor.ts'
 import { ProcessForwarder } from './output-forwarder.ts'
-import { EXIT_GRACE_MS, inheritedFlags, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
+import { EXIT_GRACE_MS, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
 import { SEMI_SPACES } from './thread-limits.ts'
 import { MEMORY_LIMIT, type PoolRun, runMessage } from './thread-run.ts'
+import { relayToTsxWatch } from './typescript-runners.ts'
 
 /** Windows has no process groups, and `detached` would open a console window there. */
 const HAS_GROUPS = process.platform !== 'win32'
@@ -34,9 +36,8 @@ export interface ProcessOptions extends MemberOptions {
   readonly memory: MemoryMonitor
 }
 
-function nodeOptions({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[] {
+function limitFlags({ maxHeapMb, maxYoungHeapMb, stackMb }: Isolation): string[] {
   return [
-    ...inheritedFlags(),
     ...(maxHeapMb === null ? [] : [`--max-old-space-size=${maxHeapMb}`]),
     ...(maxYoungHeapMb === null
       ? []
@@ -62,14 +63,17 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
   /** Runs while the process must confirm a run, or must exit. */
   #killTimer: TimerHandle = null
   #exitFailure: Failure | null = null
+  /** Messages wait here until the entry point listens, because a preload's listener would consume them. */
+  #unsent: ProcessMessage[] | null = this.data.preloads.length > 0 ? [] : null
 
   constructor(options: ProcessOptions, env: NodeJS.ProcessEnv, listener: MemberListener) {
     super(options, listener)
     const { isolation, timers } = options
     this.#memory = isolation.maxMemoryMb === null ? null : options.memory
+    relayToTsxWatch()
     const child = fork(workerFile(), ['handler-process' satisfies WorkerRole], {
-      execArgv: nodeOptions(isolation),
-      env: isolation.maxHeapMb === null ? env : withoutHeapPercentage(env),
+      execArgv: [...this.execArgv, ...inspectorFlags(), ...limitFlags(isolation)],
+      env: this.withPreloadVariables(isolation.maxHeapMb === null ? env : withoutHeapPercentage(env)),
       serialization: 'advanced',
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       detached: HAS_GROUPS,
@@ -165,8 +169,9 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
   }
 
   protected post(message: ProcessMessage): void {
+    if (this.#unsent !== null) this.#unsent.push(message)
     // Sending to a disconnected process would fail.
-    if (this.#child.connected) this.#child.send(message, () => undefined)
+    else if (this.#child.connected) this.#child.send(message, () => undefined)
   }
 
   /** Sends no signal after the process has exited: its group is already killed, and its PID may have been reused. */
@@ -233,6 +238,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
     const fields = message as Readonly<Record<string, unknown>>
     const isCurrentRun = run !== null && run.parts.number === fields.task
     if (fields.type === 'served') this.#onServed(Object(fields.reply))
+    else if (fields.type === 'listening') this.#onListening()
     else if (fields.type === 'taken' && isCurrentRun) {
       this.mayHaveStarted = true
       if (this.#child.connected) this.options.timers.clear(this.#killTimer)
@@ -245,7 +251,13 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
     }
   }
 
-  #onServed({ problem, setupMs, hasTeardown }: Partial<MemberReply>): void {
+  #onListening(): void {
+    const messages = this.#unsent ?? []
+    this.#unsent = null
+    for (const message of messages) this.post(message)
+  }
+
+  #onServed({ problem, failedAt, setupMs, hasTeardown }: Partial<MemberReply>): void {
     if (this.#memory !== null && !this.isEnding) {
       this.#memory.unwatch(this)
       const { totalMb } = this.#memory.measureExactly(this)
@@ -257,7 +269,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
       this.#recycleAboveMb = recycleAboveMb(this.limitMb, totalMb)
     }
     const exported = { setupMs: typeof setupMs === 'number' ? setupMs : null, hasTeardown: hasTeardown === true }
-    this.onServed({ problem: typeof problem === 'string' ? problem : null, ...exported })
+    this.onServed({ problem: typeof problem === 'string' ? problem : null, failedAt, ...exported })
   }
 }
 

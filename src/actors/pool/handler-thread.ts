@@ -19,7 +19,7 @@ import { ownSession } from '../../core/programs/process-table.ts'
 import { RUNTIME } from '../../core/runtime.ts'
 import { MODULE_URL, type WorkerRole, workerFile } from '../../worker-file.ts'
 import { ThreadForwarder } from './output-forwarder.ts'
-import { EXIT_GRACE_MS, inheritedFlags, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
+import { EXIT_GRACE_MS, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
 import { resourceLimitsOf, startWithLimits } from './thread-limits.ts'
 import { type PoolRun, runMessage } from './thread-run.ts'
 
@@ -63,8 +63,8 @@ export class HandlerThread extends PoolMember {
       atomics: 'disabled',
       idleTimeout: Number.POSITIVE_INFINITY,
       recordTiming: false,
-      execArgv: inheritedFlags(),
-      env,
+      execArgv: this.execArgv,
+      env: this.withPreloadVariables(env),
       workerData: { ...this.data, holdfastLoadLock: this.#loadLock, holdfastOutput: this.#output.memory },
       ...resourceLimitsOf(options.isolation),
     })

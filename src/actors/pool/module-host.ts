@@ -23,6 +23,7 @@ import { type Device, type DeviceLease, type DevicePool, type DevicePreference, 
 import type { LostSlots } from './lost-slots.ts'
 import type { Model } from './model.ts'
 import type { ModuleFailures } from './module-failures.ts'
+import { type Fallback, PoolFlags } from './pool-flags.ts'
 import { type MemberListener, type MemberOptions, type PoolMember, TEARDOWN_MS } from './pool-member.ts'
 import type { ThreadServices } from './run-services.ts'
 import { ThreadError } from './thread-error.ts'
@@ -56,7 +57,7 @@ export interface HostOptions extends Pick<MemberOptions, 'warn'> {
   readonly lost: LostSlots
   readonly moduleFailures: ModuleFailures
   /** May throw, for example if the system refuses to create more processes. */
-  readonly createMember: (devices: DeviceLease | null, listener: MemberListener) => PoolMember
+  readonly createMember: (devices: DeviceLease | null, listener: MemberListener, flags: readonly string[]) => PoolMember
   /** Called when an idle member dies, for example because of a timer that a handler left behind. */
   readonly onIdleCrash: (error: unknown) => void
 }
@@ -92,6 +93,7 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
   readonly #recycled = new Map<PoolMember, number>()
   readonly #cores = availableParallelism()
   #limit: number
+  #flags: PoolFlags
   readonly #running = new Map<PoolRun, PoolMember>()
   /** The module of a dedicated host. */
   #module = 0
@@ -103,6 +105,7 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
   constructor(options: HostOptions) {
     this.#options = options
     this.#limit = options.limit
+    this.#flags = new PoolFlags(options.isolation, options.warn)
   }
 
   /** The members, including those that are starting and excluding those that were asked to exit. */
@@ -202,6 +205,7 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     from.#members.delete(member)
     this.#module = from.#module
     this.loadMs = from.loadMs
+    this.#flags = from.#flags
     if (member.isEnding) return
     this.#members.add(member)
     member.listener = this
@@ -400,13 +404,15 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     onDone: (result: LoadResult) => void,
     isAhead = false,
     isRetry = false,
+    fallback: Fallback | null = null,
   ): void {
+    const flags = fallback?.flags ?? this.#flags.current
     const { devices, footprint, createMember } = this.#options
     const load: Load = { module, isAhead, member: existing, withdraw: () => undefined }
     const loadWith = async (lease: DeviceLease | null): Promise<LoadResult> => {
       try {
         const startedAt = sharedMonotonic()
-        const member = existing ?? createMember(lease, this)
+        const member = existing ?? createMember(lease, this, flags)
         member.devices ??= lease
         load.member = member
         this.#members.add(member)
@@ -422,9 +428,15 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
     const begin = (lease: DeviceLease | null): void =>
       void loadWith(lease).then((result) => {
         this.#loads.delete(load)
-        if (lease !== null && result.member !== null) this.#recordLoad(lease, result.problem !== null)
-        if (result.problem !== null && result.member !== null) this.#dismiss(result.member)
-        onDone(result)
+        const { member, problem } = result
+        const wasEnded = this.#isStopped || typeof lease?.evict === 'function'
+        const fewer = wasEnded ? null : this.#flags.fewerThan(flags, module, result)
+        if (lease !== null && member !== null && fewer === null) this.#recordLoad(lease, problem !== null)
+        if (problem === null) this.#flags.recordLoaded(module, fallback)
+        else if (member !== null) this.#dismiss(member)
+        const firstProblem = problem && (fallback?.problem ?? problem)
+        if (fewer === null || firstProblem === null) onDone({ ...result, problem: firstProblem })
+        else this.#load(module, null, onDone, isAhead, isRetry, { flags: fewer, problem: firstProblem })
         this.#announceChange()
       })
     // A run that is already claimed must not wait for a device that another job uses.

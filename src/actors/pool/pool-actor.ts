@@ -90,7 +90,7 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
   readonly name = 'pool'
   readonly moduleFailures: ModuleFailures
   readonly #options: PoolOptions<Entry>
-  readonly #shared: Omit<ProcessOptions, 'isolation'> & Pick<HostOptions, 'devices' | 'lost' | 'onIdleCrash'>
+  readonly #shared: Omit<ProcessOptions, 'isolation' | 'flags'> & Pick<HostOptions, 'devices' | 'lost' | 'onIdleCrash'>
   readonly #hosts = new Set<ModuleHost>()
   readonly #models = new Map<Entry, Model>()
   /** By module URL. */
@@ -281,9 +281,9 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
       ...{ ...options, isDedicated, moduleFailures: this.moduleFailures },
       limit: this.#limitOf(handlers, this.#options.threads),
       footprint: options.devices.footprintOf(handlers[0]),
-      createMember: (devices, listener) =>
+      createMember: (devices, listener, flags) =>
         new Member(
-          options,
+          { ...options, flags },
           environmentFor(isolation.env, { ...isolation.holds, ...needs, ...devices?.names }),
           listener,
         ),

@@ -8,6 +8,7 @@ import type { MainMessage, RunReply } from '../../../workers/handler-protocol.ts
 import type { MemberData, MemberReply, MemberRequest } from '../../../workers/member-protocol.ts'
 import { sharedMonotonic, type Timers } from '../../core/clock.ts'
 import type { Failure } from '../../core/job.ts'
+import { PRELOADING, preloadOf } from '../../core/node-flags.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { processLimits } from '../../core/values/value-limits.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
@@ -16,13 +17,15 @@ import { isProgramMessage, MemberPrograms } from './member-programs.ts'
 import { isThreadMessage, serveMessage } from './module-calls.ts'
 import type { ProgramWatcher } from './program-watcher.ts'
 import type { PoolRun } from './thread-run.ts'
+import { tsNodeEnvironment } from './typescript-runners.ts'
 
 /** The time limit of `teardown()`. The member is killed after that. */
 export const TEARDOWN_MS = 5_000
 /** How long the exit listeners of a member can run before it is killed. */
 export const EXIT_GRACE_MS = 1_000
 
-export interface MemberOptions extends Omit<MemberData, 'id' | 'limits'> {
+export interface MemberOptions extends Omit<MemberData, 'id' | 'limits' | 'preloads'> {
+  readonly flags: readonly string[]
   readonly isolation: Isolation
   readonly timers: Timers
   readonly watcher: ProgramWatcher
@@ -40,11 +43,11 @@ export interface MemberListener {
   onExit(member: PoolMember, run: PoolRun | null): void
 }
 
-/**
- * Passes on only the source map flag. Other Node flags could reopen an inspector port or preload code meant for the
- * main thread.
- */
-export const inheritedFlags = (): string[] => (process.sourceMapsEnabled ? ['--enable-source-maps'] : [])
+/** Passes on Node's report of a loaded file, so that `node --watch` restarts the worker when that file changes. */
+function relayToNodeWatch(message: unknown): void {
+  if (!('watch:import' in Object(message) || 'watch:require' in Object(message))) return
+  if (process.env.WATCH_REPORT_DEPENDENCIES !== undefined && process.connected) process.send?.(message, () => undefined)
+}
 
 export abstract class PoolMember {
   /** A member moves to another host if its module turns out to need a pool of its own. */
@@ -83,6 +86,7 @@ export abstract class PoolMember {
       id: `${process.pid}-${sharedMonotonic()}`,
       modules: options.modules,
       uses: options.uses,
+      preloads: options.isolation.execArgv ? [] : options.flags.flatMap((flag) => preloadOf(flag) ?? []),
     }
     this.programs = new MemberPrograms(this.data.id, this, options.watcher)
     this.exited = new Promise((resolve) => {
@@ -100,6 +104,15 @@ export abstract class PoolMember {
   protected abstract post(message: MainMessage): void
   /** Ends the thread or process, after `killedPrograms` got their signal. `isGraceful` lets its exit listeners run. */
   protected abstract terminate(killedPrograms: readonly number[], isGraceful: boolean): void
+
+  /** Source maps can also be enabled at run time. */
+  protected get execArgv(): string[] {
+    return [...(process.sourceMapsEnabled ? ['--enable-source-maps'] : []), ...this.options.flags]
+  }
+
+  protected withPreloadVariables(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+    return this.data.preloads.length === 0 ? env : { ...tsNodeEnvironment(), ...env, [PRELOADING]: '1' }
+  }
 
   /** True if the member has used so much memory that it should be replaced. */
   get isBloated(): boolean {
@@ -124,7 +137,10 @@ export abstract class PoolMember {
       reply === 'exited'
         ? `its ${kind} died while loading it: ${this.exitReason.message}`
         : `it did not load within ${setupTimeoutMs} ms. If its setup() needs longer, raise the setupTimeout option`
-    return { problem: `handler module ${this.pathOf(moduleIndex)}: ${problem}` }
+    return {
+      problem: `handler module ${this.pathOf(moduleIndex)}: ${problem}`,
+      failedAt: reply === 'exited' ? 'exit' : 'timeout',
+    }
   }
 
   pathOf(moduleIndex: number): string {
@@ -202,6 +218,7 @@ export abstract class PoolMember {
       if (isCurrent) serveMessage(run, message, (reply) => this.post(reply))
       return true
     }
+    relayToNodeWatch(message)
     if (!isProgramMessage(message)) return false
     this.programs.receive(message)
     // A `setup()` deals with the programs that die while it runs. They would die in every replacement too.

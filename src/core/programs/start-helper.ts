@@ -45,6 +45,16 @@ export const startHelperThread = (
   onError: ErrorListener,
 ): Worker => startHelper(THREAD_FLAGS, onError, (execArgv, env) => new Worker(entry, { ...options, execArgv, env }))
 
+/** Node lists these flags only in an error. An unknown flag forces that error, so no thread starts. */
+export function flagsRejectedByThreads(flags: readonly string[]): readonly string[] {
+  try {
+    if (flags.length > 0) new Worker('', { eval: true, execArgv: [...flags, '--unknown-flag'] })
+    return []
+  } catch (error) {
+    return flags.filter((flag) => (error as Error).message.includes(` ${flag},`))
+  }
+}
+
 interface ProcessOptions extends Pick<SpawnOptions, 'stdio' | 'detached' | 'timeout'> {
   /** A command that gets Node's command line as its arguments. */
   readonly launcher?: readonly string[]

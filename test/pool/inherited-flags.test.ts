@@ -1,0 +1,45 @@
+/** Tests the flags that handlers inherit. `test/runtimes/parity.suite.ts` covers more preloads, and real loaders. */
+import { execFile } from 'node:child_process'
+import { symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { connect, defineJob, inThread } from 'holdfast'
+import { beforeAll, expect, it, onTestFinished } from 'vitest'
+import { temporaryFolder } from '../support/cli.ts'
+import { mainModule, writeFiles } from '../support/flags-app.ts'
+
+const cwd = temporaryFolder()
+const handlerWith = (execArgv: unknown) =>
+  inThread(defineJob('test'), join(cwd, 'job.js'), { execArgv: execArgv as string[] })
+
+beforeAll(() => {
+  writeFiles(cwd, {
+    'package.json': { type: 'module' },
+    'node_modules/shared/package.json': { exports: { development: './source.js', default: './built.js' } },
+    'node_modules/shared/source.js': `module.exports = 'source'`,
+    'agent.js': `globalThis.agent = 'agent'; process.on('message', () => {})`,
+    'once.js': `if (process.env.STARTED) throw new Error('main thread only'); process.env.STARTED = 1`,
+    'job.js': `import shared from 'shared'; export default () => shared + ' ' + globalThis.agent`,
+    'main.js': `process.chdir('..'); ${mainModule()}`,
+  })
+  symlinkSync(fileURLToPath(new URL('../..', import.meta.url)), join(cwd, 'node_modules/holdfast'), 'junction')
+})
+
+it('handlers inherit conditions and preloads, and skip a preload that fails outside the main thread', async () => {
+  const args = ['--expose-gc', '-C', 'development', '--import', './agent.js', '--import=./once.js', 'main.js']
+  const env = { ...process.env, HOLDFAST_LOG: 'warn' }
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd, env })
+  expect(stdout).toContain('results: source agent,source agent')
+  expect(stdout + stderr).toMatch(/NODE_FLAGS_SKIPPED.*once\.js.*main thread only/)
+})
+
+it.each([['--expose-gc'], [[1]], [['script.js']], [['--import=a', 'b']]])('rejects the execArgv %j', (execArgv) => {
+  expect(() => handlerWith(execArgv)).toThrow(/execArgv: expected an array of Node flags/)
+})
+
+it('names a flag in execArgv that a thread does not accept', async () => {
+  const hf = await connect('memory:')
+  onTestFinished(() => hf.close())
+  await expect(hf.worker({ handlers: [handlerWith(['--title=job'])] })).rejects.toThrow(/does not accept --title=job/)
+})

@@ -1,0 +1,29 @@
+/** Keeps inherited preloads, which may be written for the main thread only, from ending a handler thread or process. */
+import { PRELOADING } from '../src/core/node-flags.ts'
+import { STOP_SIGNALS } from '../src/core/programs/signal-exit.ts'
+
+/** The stack of a failed `listen` does not show its caller. */
+function comesFromPreload(error: unknown, preloads: readonly string[]): boolean {
+  const { code, stack, details } = Object(error)
+  if (code === 'EADDRINUSE' || details?.isPreloading === true) return true
+  const thrower = /^ +at (?!.*\bnode:).*:\d+\)?$/m.exec(String(stack))?.[0] ?? ''
+  return preloads.some((preload) => thrower.includes(`${preload.replace('file://', '')}:`))
+}
+
+/** Call this before the first handler module loads. The pool deals with a preload that fails earlier. */
+export function containPreloads(preloads: readonly string[]): void {
+  if (preloads.length === 0) return
+  delete process.env[PRELOADING]
+  // Agents often exit on these signals, but the worker decides when its handlers stop.
+  for (const signal of STOP_SIGNALS) process.removeAllListeners(signal)
+  // A listener could not hide the error from the other listeners, which end the process.
+  const emit = process.emit.bind(process) as (event: string, ...args: unknown[]) => boolean
+  let hasWarned = false
+  process.emit = ((event: string, ...args: unknown[]): boolean => {
+    const isUncaught = event === 'uncaughtException' || event === 'unhandledRejection'
+    if (!isUncaught || !comesFromPreload(args[0], preloads)) return emit(event, ...args)
+    if (!hasWarned) process.emitWarning(`a preload failed in a handler thread or process, which continues: ${args[0]}`)
+    hasWarned = true
+    return true
+  }) as typeof process.emit
+}
