@@ -6,14 +6,12 @@
 import { isMainThread } from 'node:worker_threads'
 import { HoldfastError } from './core/errors.ts'
 import { loadPino, loadXState } from './core/load-library.ts'
-import { nodeFlags } from './core/node-flags.ts'
+import { nodeFlags, preloadOf } from './core/node-flags.ts'
 import { requirableSpecifier, tryRequire } from './worker-file.ts'
 
 type WorkerCode = typeof import('./worker/worker-code.ts')
 
 const importCode = (): Promise<WorkerCode> => import('./worker/worker-code.ts')
-
-const PRELOAD_FLAG = /^--(require|import|(experimental-)?loader)=/
 
 let loaded: WorkerCode | null = null
 
@@ -22,7 +20,7 @@ let loaded: WorkerCode | null = null
  * tsx can make `require` compile a second copy of every module.
  */
 export const canRequireWorkerCode = (): boolean =>
-  isMainThread && requirableSpecifier(importCode) !== null && !nodeFlags().some((flag) => PRELOAD_FLAG.test(flag))
+  isMainThread && requirableSpecifier(importCode) !== null && !nodeFlags().some((flag) => preloadOf(flag) !== null)
 
 function retain(code: WorkerCode): WorkerCode {
   // A running worker must not need a file that a deployment may have deleted.

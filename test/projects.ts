@@ -61,7 +61,7 @@ const SERVERS = [
 const ISOLATED = [
   /^test\/(chaos|observe)\//,
   /^test\/model\/(clock|telemetry)\./,
-  /^test\/pool\/(node-flags|process-cache|start)\./,
+  /^test\/pool\/(inherited-flags|node-flags|process-cache|start)\./,
   /^test\/runtime\/(fake-timers|heap|retained-heap|worker-file)\./,
   /^test\/sqlite\/(backend|driver|open)\./,
   /^test\/(postgres|redis)\/(blocked-thread|lease-keeper)\./,

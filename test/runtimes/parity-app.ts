@@ -50,7 +50,7 @@ export function parityApp({ extension, specifier, isCommonJs = false }: Dialect)
           const [good, bad] = [await hf.enqueue(job, isolation), await hf.enqueue(job, 'fail')]
           const handler = isolation === 'inline' ? handle(job, inline) : inThread(job, ${module}, { isolation })
           await hf.runUntilEmpty({ concurrency: 1, handlers: [handler] })
-          const { name, code, message, cause, stack } = (await hf.get(bad.id)).failure
+          const { name, code, message, cause, stack } = (await hf.get(bad.id)).lastFailure
           const line = /job\\.[jt]s[^:]*:(\\d+)/.exec(stack)[1]
           seen[isolation] = { ...(await good.result()), error: { name, code, message, cause: cause.message }, line }
         }
