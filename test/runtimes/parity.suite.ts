@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { eventually } from '../support/event.ts'
 import { type Files, mainModule, writeFiles } from '../support/flags-app.ts'
 import { type Dialect, inFolder, parityApp, SHARED_PACKAGE } from './parity-app.ts'
 import { createToolProject, pack, run, succeed } from './projects.ts'
@@ -22,7 +23,6 @@ const FLAGS = ['--conditions=development', '--require', './agent.cjs']
 const PLAIN: Dialect = { extension: 'js', specifier: './*.js' }
 const ALIASED: Dialect = { extension: 'ts', specifier: '@/*' }
 const COMMON_JS: Dialect = { extension: 'ts', specifier: './*', isCommonJs: true }
-const PATIENCE = { timeout: 120_000 }
 
 function createApp(files: Files): string {
   const folder = mkdtempSync(join(project, 'app-'))
@@ -142,15 +142,15 @@ describe.each([
     const save = (name: string, source: string): void => writeFiles(folder, { [`${name}.${extension}`]: source })
     for (const [name, source] of sources('old')) save(name, source)
     const output = start(node(), [...args, 'main.js'], folder)
-    await expect.poll(output, PATIENCE).toContain('old process;')
+    await eventually(() => output().includes('old process;'), 'the first run')
     for (const [name, source] of sources('new')) {
+      let checks = 0
       const from = output().length
-      // The watcher may not have registered the file yet.
-      const saveUntilNoticed = (): string => {
-        if (!/Restarting|Rerunning/.test(output().slice(from))) save(name, source)
-        return output()
-      }
-      await expect.poll(saveUntilNoticed, { ...PATIENCE, interval: 1_000 }).toContain(`new ${name};`)
+      await eventually(() => {
+        // The watcher may not know the file yet. It waits for a pause between saves.
+        if (checks++ % 200 === 0 && !/Restarting|Rerunning/.test(output().slice(from))) save(name, source)
+        return output().includes(`new ${name};`)
+      }, `the new code of ${name}`)
     }
   })
 
@@ -173,10 +173,10 @@ describe.each([
     const output = start(node(), ['--inspect-brk=127.0.0.1:0', 'main.js'], folder)
     for (const index of [0, 1]) {
       const address = (): string => [...new Set(output().match(/ws:\S+(?=\n)/g))][index] ?? ''
-      await expect.poll(address, PATIENCE).not.toBe('')
+      await eventually(() => address() !== '', 'an inspector listens')
       await succeed(node24(), ['debugger.js', address()], folder)
     }
-    await expect.poll(output, PATIENCE).toContain('results: false,true')
+    await eventually(() => output().includes('results: false,true'), 'the breakpoint is hit')
   })
 })
 

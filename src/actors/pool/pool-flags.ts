@@ -44,7 +44,11 @@ export class PoolFlags {
     // The last preload goes first, because it may depend on a loader before it.
     const last = tried.findLastIndex((flag) => preloadOf(flag) !== null)
     if (last >= 0) return isFirstLoad || failedAt === 'exit' ? tried.filter((_, index) => index !== last) : null
-    return isFirstLoad && (failedAt === 'exit' || failedAt === 'resolve') ? [] : null
+    if (!isFirstLoad) return null
+    if (failedAt === 'resolve') return []
+    // A crash is no reason to run another build of the code.
+    const conditions = tried.filter((flag) => flag.startsWith('--conditions='))
+    return failedAt === 'exit' && conditions.length < tried.length ? conditions : null
   }
 
   recordLoaded(module: number, fallback: Fallback | null): void {
