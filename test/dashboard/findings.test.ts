@@ -315,3 +315,13 @@ test.each<[string, Given]>([
     'mail needs attention',
   ])
 })
+
+test.each([
+  ['Start a worker', []],
+  ['Wait for the worker', [{ ...worker(), isLoading: true }]],
+])('the screen of a queue without a live worker advises: %s', (advice, workers) => {
+  const queues = [{ queue: 'mail', paused: false, counts: { ...NONE, queued: 1 }, oldestReadyMs: 10 * MINUTE }]
+  const rows = queueRows({ nowMs: NOW, queues, policies: [], workers, minutes: [], growth: () => 0 })
+  const findings = findingsFor({ queued: 1, oldestMs: 10 * MINUTE, workers })
+  expect(rows.map((row) => queueState(row, findings, NOW).description)).toEqual([expect.stringContaining(advice)])
+})

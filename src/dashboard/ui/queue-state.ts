@@ -17,11 +17,12 @@ export interface QueueState {
 /** Slower growth, in jobs per second, is noise. */
 const GROWTH_MIN = 0.05
 
-const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextStep: string]>> = {
+/** Without a `nextStep`, the finding's advice is shown. Only the server knows whether a worker is still loading. */
+const PROBLEMS: Partial<Record<Finding['kind'], readonly [label: string, nextStep?: string]>> = {
   paused: ['paused', 'No jobs start while the queue is paused.'],
   key_paused: ['key paused', 'Jobs with a paused key start after the key is resumed.'],
-  no_worker: ['no live worker', 'Start a worker for this queue.'],
-  no_handler: ['missing handler', 'Deploy a worker that has the handler.'],
+  no_worker: ['no live worker'],
+  no_handler: ['missing handler'],
   crowded_out: [
     'no free slots',
     'Raise the concurrency or resources of the workers, or give this queue its own workers.',
@@ -41,8 +42,8 @@ export function queueState(queue: QueueRow, findings: readonly Finding[], nowMs:
   const queueFindings = findings.filter(({ subject }) => subject === queue.queue)
   const [mostSevere] = queueFindings
   if (mostSevere === undefined) return normalState(queue, nowMs)
-  const sentences = queueFindings.map(({ kind, text }) => {
-    const [, nextStep = ''] = PROBLEMS[kind] ?? []
+  const sentences = queueFindings.map(({ kind, text, advice }) => {
+    const [, nextStep = advice] = PROBLEMS[kind] ?? []
     return `${text.charAt(0).toUpperCase()}${text.slice(1)}. ${nextStep}`
   })
   const labels = new Set(queueFindings.map(({ kind }) => PROBLEMS[kind]?.[0] ?? kind))
