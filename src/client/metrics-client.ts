@@ -1,6 +1,6 @@
 /** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
 import { Membership } from '../actors/kernel/membership.ts'
-import { LIMITS } from '../core/options/config.ts'
+import { DEFAULTS, LIMITS } from '../core/options/config.ts'
 import { Metrics } from '../observe/metrics.ts'
 import type { QueueAndType } from '../observe/process-metrics.ts'
 import type { MetricsRegistry } from '../observe/registry.ts'
@@ -41,7 +41,7 @@ export function createMetrics(context: MetricsContext): Metrics {
     ping: () => backend.ask('store.health', {}),
     queues: polledCounts(backend, clock),
     keyBlockedJobs: (queues: readonly string[]) => countKeyBlockedJobs(queues, backend),
-    workers: () => countWorkers(membership),
+    workers: () => countWorkers(membership, backend),
     topics: () => topics.list({ withOwners: false }),
     streams: () => streams.list(),
     handled: () => [...runtimes].flatMap(({ settings }) => handledTypes(settings)),
@@ -52,12 +52,23 @@ export function createMetrics(context: MetricsContext): Metrics {
   return new Metrics(source, meter, registry)
 }
 
-async function countWorkers(membership: Membership): Promise<WorkerCounts> {
+async function countWorkers(membership: Membership, backend: Engine['backend']): Promise<WorkerCounts> {
   await membership.refresh()
-  const { live, listed } = membership.counts
+  const { recent, live, listed } = membership.counts
   const notClaiming = (await membership.list()).filter(({ isStopping }) => isStopping).slice(0, live)
   const stopping = notClaiming.filter(({ isLoading }) => !isLoading).length
-  return { live: live - notClaiming.length, stopping, silent: listed - live }
+  const lateLoading = live > recent ? await countLateLoading(membership, backend) : 0
+  return { live: Math.max(0, live - notClaiming.length - lateLoading), stopping, silent: listed - live }
+}
+
+/**
+ * A member record expires a few seconds before its heartbeat stops counting as live. A worker that is killed during
+ * every load would count as live in that gap, which would keep resetting an alert about missing workers.
+ */
+async function countLateLoading({ others }: Membership, backend: Engine['backend']): Promise<number> {
+  const { workerLiveMs: forgetAfterMs, workerListMax: limit } = DEFAULTS
+  const { workers } = await backend.ask('worker.list', { forgetAfterMs, limit, withLoading: true })
+  return workers.filter(({ id, isLoading }) => isLoading && !others.some((member) => member.id === id)).length
 }
 
 /** Counts the ready jobs of the paused and limited keys on the first page of each queue's keys. */

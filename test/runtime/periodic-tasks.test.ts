@@ -1,6 +1,7 @@
 /** Tests how a fleet shares its periodic tasks and its membership. Each worker is a process in virtual time. */
 import { type ConnectOptions, defineJob, handle, type WorkerOptions } from 'holdfast'
 import { pino } from 'pino'
+import { Registry } from 'prom-client'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { Membership } from '#dist/src/actors/kernel/membership.js'
 import type { Archive } from '#dist/src/backends/archive.js'
@@ -162,6 +163,20 @@ describe('an idle fleet', () => {
     const metrics = await fleet.finish(pending)
     for (const state of ['live', 'silent']) expect(metrics).toMatch(new RegExp(`holdfast_workers.*"${state}".* 1\n`))
     expect(fleet.callersOf('worker.list')).toEqual([])
+  })
+
+  test.each([5_000, 12_000])('does not count a worker as live %i ms after it was killed while loading', async (ms) => {
+    const { world, store, client } = virtualClient(() => ({}), { metrics: new Registry() })
+    await store.call('worker.heartbeat', {
+      workers: [{ ...heartbeatOf('w (loading)'), isLoading: true }],
+      stoppedWorkerIds: [],
+      forgetAfterMs: 300_000,
+      member: { record: '{"isLoading":true,"isStopping":true}', since: 0, locks: [], unlocks: [], lockMs: 1 },
+    })
+    await world.run(world.time + ms)
+    const metrics = client.metrics()
+    await settledAt(world, metrics)
+    expect(await metrics).toMatch(/holdfast_workers.*"live".* 0\n/)
   })
 })
 
