@@ -327,7 +327,7 @@ it.each(KINDS)('a %s has source maps enabled if its worker does', async (isolati
 })
 
 it('a thread has the configured resource limits', async () => {
-  const pool = await opened({ maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2 })
+  const pool = await opened({ maxHeapMb: 64, maxYoungHeapMb: 12, stackMb: 2, execArgv: [] })
   const { threads, flags } = output(await pool.act('limits')) as { threads: object; flags: string[] }
   expect(threads).toMatchObject({ maxOldGenerationSizeMb: 64, maxYoungGenerationSizeMb: 12, stackSizeMb: 2 })
   expect(flags).toEqual([])
