@@ -12,16 +12,6 @@
  */
 export const EXCEPTIONS = {
   '0.9.0': [
-    {
-      file: 'test/pool/isolation.test.ts',
-      title: 'a process > sees no Node flags except its limits',
-      corrects: "A handler process lost the worker's Node flags, so it ran a stale build despite --conditions.",
-    },
-    {
-      file: 'test/pool/isolation.test.ts',
-      title: 'a thread has the configured resource limits',
-      corrects: "A handler thread lost the worker's Node flags, so it ran a stale build despite --conditions.",
-    },
     ...['killed', 'stopped'].map((fault) => ({
       file: 'test/runtime/periodic-tasks.test.ts',
       title: `an idle fleet > checks the memory once at first, and after a holder is ${fault}`,
