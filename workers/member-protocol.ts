@@ -39,7 +39,7 @@ export interface MemberReply {
   /** Why the request failed, or null if it succeeded. */
   readonly problem: string | null
   /** Set if Node's flags may be the reason why a load failed. `resolve` means that Node cannot find or read a file. */
-  readonly failedAt?: 'resolve' | 'import' | 'exit' | 'timeout' | undefined
+  readonly failedAt?: 'resolve' | 'import' | 'exit' | 'preloadTimeout' | undefined
   /** How long the `setup()` of the loaded module took. Null if it exports none. */
   readonly setupMs?: number | null
   readonly hasTeardown?: boolean

@@ -1,13 +1,13 @@
 /** Tests the flags that handlers inherit. `test/runtimes/parity.suite.ts` covers more preloads, and real loaders. */
 import { execFile } from 'node:child_process'
-import { symlinkSync } from 'node:fs'
+import { mkdtempSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { connect, defineJob, inThread } from 'holdfast'
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../support/cli.ts'
-import { mainModule, writeFiles } from '../support/flags-app.ts'
+import { type Files, mainModule, writeFiles } from '../support/flags-app.ts'
 
 const cwd = temporaryFolder()
 const handlerWith = (execArgv: unknown) =>
@@ -32,6 +32,24 @@ it('handlers inherit conditions and preloads, and skip a preload that fails outs
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd, env })
   expect(stdout).toContain('results: source agent,source agent')
   expect(stdout + stderr).toMatch(/NODE_FLAGS_SKIPPED.*once\.js.*main thread only/)
+})
+
+/** Runs `main.js` in a new folder. Returns its output, even if it fails. */
+async function runWithPreload(files: Files): Promise<string> {
+  const folder = mkdtempSync(join(cwd, 'app-'))
+  writeFiles(folder, { 'main.js': mainModule(), 'preload.js': `globalThis.agent = 'agent'`, ...files })
+  const args = ['--import=./preload.js', 'main.js']
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { cwd: folder }).catch((error) => error)
+  return stdout + stderr
+}
+
+it('does not repeat a load that exceeds setupTimeout', async () => {
+  const output = await runWithPreload({
+    'main.js': `process.on('worker', () => console.log('new thread')); ${mainModule({ setupTimeout: 1 })}`,
+    'job.js': 'await new Promise(() => setInterval(() => {}, 1000))',
+  })
+  expect(output).toContain('it did not load within 1 ms')
+  expect(output.match(/new thread/g)).toHaveLength(1)
 })
 
 it.each([['--expose-gc'], [[1]], [['script.js']], [['--import=a', 'b']]])('rejects the execArgv %j', (execArgv) => {

@@ -252,6 +252,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
   }
 
   #onListening(): void {
+    this.onEntryPoint()
     const messages = this.#unsent ?? []
     this.#unsent = null
     for (const message of messages) this.post(message)

@@ -173,6 +173,7 @@ export class HandlerThread extends PoolMember {
     listen(port, (incoming) => this.#receive(incoming))
     // Only a task in flight should keep the process alive, and piscina's own port takes care of that.
     port.unref()
+    this.onEntryPoint()
     this.#onPort()
   }
 

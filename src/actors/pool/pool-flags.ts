@@ -43,7 +43,8 @@ export class PoolFlags {
     const isFirstLoad = !this.#loadedModules.has(module)
     // The last preload goes first, because it may depend on a loader before it.
     const last = tried.findLastIndex((flag) => preloadOf(flag) !== null)
-    if (last >= 0) return isFirstLoad || failedAt === 'exit' ? tried.filter((_, index) => index !== last) : null
+    const mayBePreload = isFirstLoad || failedAt === 'exit' || failedAt === 'preloadTimeout'
+    if (last >= 0) return mayBePreload ? tried.filter((_, index) => index !== last) : null
     if (!isFirstLoad) return null
     if (failedAt === 'resolve') return []
     // A crash is no reason to run another build of the code.

@@ -23,6 +23,8 @@ import { tsNodeEnvironment } from './typescript-runners.ts'
 export const TEARDOWN_MS = 5_000
 /** How long the exit listeners of a member can run before it is killed. */
 export const EXIT_GRACE_MS = 1_000
+/** The time limit of inherited preloads. One may wait forever for something that only the main thread gets. */
+const PRELOAD_MS = 30_000
 
 export interface MemberOptions extends Omit<MemberData, 'id' | 'limits' | 'preloads'> {
   readonly flags: readonly string[]
@@ -73,6 +75,9 @@ export abstract class PoolMember {
   #resolveExited: () => void = () => undefined
   /** Settles the request in flight. Null means that the member has exited. */
   #onServed: ((reply: MemberReply | null) => void) | null = null
+  /** Starts the time limit of the request in flight again. */
+  #restartTimer: (() => void) | null = null
+  #isPreloading: boolean
   #hasTeardown = false
   #hasFailedLoad = false
   #isTornDown = false
@@ -88,6 +93,7 @@ export abstract class PoolMember {
       uses: options.uses,
       preloads: options.isolation.execArgv ? [] : options.flags.flatMap((flag) => preloadOf(flag) ?? []),
     }
+    this.#isPreloading = this.data.preloads.length > 0
     this.programs = new MemberPrograms(this.data.id, this, options.watcher)
     this.exited = new Promise((resolve) => {
       this.#resolveExited = resolve
@@ -133,14 +139,15 @@ export abstract class PoolMember {
       this.#hasTeardown ||= reply.hasTeardown === true
       return reply
     }
-    const problem =
-      reply === 'exited'
-        ? `its ${kind} died while loading it: ${this.exitReason.message}`
-        : `it did not load within ${setupTimeoutMs} ms. If its setup() needs longer, raise the setupTimeout option`
-    return {
+    const failure = (problem: string, failedAt?: MemberReply['failedAt']): MemberReply => ({
       problem: `handler module ${this.pathOf(moduleIndex)}: ${problem}`,
-      failedAt: reply === 'exited' ? 'exit' : 'timeout',
-    }
+      failedAt,
+    })
+    if (reply === 'exited') return failure(`its ${kind} died while loading it: ${this.exitReason.message}`, 'exit')
+    if (this.#isPreloading) return failure(`the preloads did not finish within ${PRELOAD_MS} ms`, 'preloadTimeout')
+    return failure(
+      `it did not load within ${setupTimeoutMs} ms. If its setup() needs longer, raise the setupTimeout option`,
+    )
   }
 
   pathOf(moduleIndex: number): string {
@@ -192,11 +199,17 @@ export abstract class PoolMember {
   #request(request: MemberRequest, timeoutMs: number): Promise<MemberReply | 'exited' | 'timedOut'> {
     const { timers } = this.options
     return new Promise((resolve) => {
-      const timer = timers.set(() => {
+      const onTimeout = (): void => {
         resolve('timedOut')
         this.kill()
-      }, timeoutMs)
+      }
+      let timer = timers.set(onTimeout, this.#isPreloading ? PRELOAD_MS : timeoutMs)
+      this.#restartTimer = () => {
+        timers.clear(timer)
+        timer = timers.set(onTimeout, timeoutMs)
+      }
       this.#onServed = (reply) => {
+        this.#restartTimer = null
         this.#onServed = null
         timers.clear(timer)
         resolve(reply ?? 'exited')
@@ -204,6 +217,12 @@ export abstract class PoolMember {
       if (this.#isGone) this.#onServed(null)
       else this.sendRequest(request)
     })
+  }
+
+  /** Called when Node has run the preloads, whose time does not count towards `setupTimeout`. */
+  protected onEntryPoint(): void {
+    if (this.#isPreloading) this.#restartTimer?.()
+    this.#isPreloading = false
   }
 
   protected onServed(reply: MemberReply): void {
