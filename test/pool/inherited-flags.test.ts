@@ -52,6 +52,13 @@ it('does not repeat a load that exceeds setupTimeout', async () => {
   expect(output.match(/new thread/g)).toHaveLength(1)
 })
 
+it('keeps a preload after a load that fails once', async () => {
+  const job = `import { mkdirSync } from 'node:fs'
+    if (mkdirSync(process.send ? 'process' : 'thread', { recursive: true })) throw new Error('first load')
+    export default () => globalThis.agent`
+  expect(await runWithPreload({ 'job.js': job })).toContain('results: agent,agent')
+})
+
 it.each([['--expose-gc'], [[1]], [['script.js']], [['--import=a', 'b']]])('rejects the execArgv %j', (execArgv) => {
   expect(() => handlerWith(execArgv)).toThrow(/execArgv: expected an array of Node flags/)
 })

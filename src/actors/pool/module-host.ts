@@ -429,17 +429,17 @@ export class ModuleHost implements RunOwner, MemberListener, Model {
       void loadWith(lease).then(async (result) => {
         const { member, problem } = result
         const wasEnded = this.#isStopped || typeof lease?.evict === 'function'
-        const fewer = wasEnded ? null : this.#flags.fewerThan(flags, module, result)
-        if (lease !== null && member !== null && fewer === null) this.#recordLoad(lease, problem !== null)
+        const next = wasEnded ? null : this.#flags.nextTry(flags, module, result, fallback === null)
+        if (lease !== null && member !== null && next === null) this.#recordLoad(lease, problem !== null)
         if (problem === null) this.#flags.recordLoaded(module, fallback)
         else if (member !== null) this.#dismiss(member)
         // The next try should get the same devices, or the flags would be blamed for a broken device.
-        if (fewer !== null && lease !== null && member !== null)
+        if (next !== null && lease !== null && member !== null)
           await succeedsWithin(member.exited, EXIT_DEADLINE_MS, this.#options.timers)
         this.#loads.delete(load)
         const firstProblem = problem && (fallback?.problem ?? problem)
-        if (fewer === null || firstProblem === null) onDone({ ...result, problem: firstProblem })
-        else this.#load(module, null, onDone, isAhead, isRetry, { flags: fewer, problem: firstProblem })
+        if (next === null || firstProblem === null) onDone({ ...result, problem: firstProblem })
+        else this.#load(module, null, onDone, isAhead, isRetry, { flags: next, problem: firstProblem })
         this.#announceChange()
       })
     // A run that is already claimed must not wait for a device that another job uses.

@@ -38,7 +38,14 @@ export class PoolFlags {
   }
 
   /** Returns the flags for another try, or null if `tried` cannot have caused the failure. */
-  fewerThan(tried: readonly string[], module: number, { failedAt }: MemberReply): readonly string[] | null {
+  nextTry(tried: readonly string[], module: number, reply: MemberReply, isFirstTry: boolean): readonly string[] | null {
+    const fewer = this.#fewerThan(tried, module, reply)
+    if (fewer === null || !isFirstTry || reply.failedAt === 'preloadTimeout') return fewer
+    // A single failure, such as a dropped connection, must not cost a handler its monitoring agent or its loader.
+    return tried.some((flag) => preloadOf(flag) !== null) ? tried : fewer
+  }
+
+  #fewerThan(tried: readonly string[], module: number, { failedAt }: MemberReply): readonly string[] | null {
     if (failedAt === undefined || tried.length === 0 || this.#isolation.execArgv) return null
     const isFirstLoad = !this.#loadedModules.has(module)
     // The last preload goes first, because it may depend on a loader before it.
