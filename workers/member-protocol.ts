@@ -14,6 +14,8 @@ export interface MemberData {
   readonly limits: ProcessLimits
   /** The preloads that it has inherited from the worker's command line. */
   readonly preloads: readonly string[]
+  /** The environment variables to restore after these preloads. Undefined removes a variable. */
+  readonly variables: Readonly<Record<string, string | undefined>>
 }
 
 /** What one `inThread()` call expects of its module. `entity` is undefined for a job definition. */

@@ -79,7 +79,7 @@ export class ModuleLoader {
 
   constructor(data: MemberData) {
     raiseProcessLimits(data.limits)
-    containPreloads(data.preloads)
+    containPreloads(data)
     this.#data = data
   }
 

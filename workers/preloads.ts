@@ -1,6 +1,7 @@
 /** Keeps inherited preloads, which may be written for the main thread only, from ending a handler thread or process. */
 import { PRELOADING } from '../src/core/node-flags.ts'
 import { STOP_SIGNALS } from '../src/core/programs/signal-exit.ts'
+import type { MemberData } from './member-protocol.ts'
 
 /** The stack of a failed `listen` does not show its caller. */
 function comesFromPreload(error: unknown, preloads: readonly string[]): boolean {
@@ -11,8 +12,13 @@ function comesFromPreload(error: unknown, preloads: readonly string[]): boolean 
 }
 
 /** Call this before the first handler module loads. The pool deals with a preload that fails earlier. */
-export function containPreloads(preloads: readonly string[]): void {
+export function containPreloads({ preloads, variables }: MemberData): void {
   if (preloads.length === 0) return
+  // A preload such as dotenv would otherwise undo the `env` option.
+  for (const [name, value] of Object.entries(variables)) {
+    if (value === undefined) delete process.env[name]
+    else process.env[name] = value
+  }
   delete process.env[PRELOADING]
   // Agents often exit on these signals, but the worker decides when its handlers stop.
   for (const signal of STOP_SIGNALS) process.removeAllListeners(signal)

@@ -59,6 +59,15 @@ it('keeps a preload after a load that fails once', async () => {
   expect(await runWithPreload({ 'job.js': job })).toContain('results: agent,agent')
 })
 
+it('does not let a preload undo the env option', async () => {
+  const output = await runWithPreload({
+    'main.js': mainModule().replace('{ isolation,', `{ isolation, env: { GPU: 'option', SECRET: undefined },`),
+    'preload.js': `process.env.GPU = process.env.SECRET = 'preload'`,
+    'job.js': `export default () => process.env.GPU + ' ' + process.env.SECRET`,
+  })
+  expect(output).toContain('results: option undefined,option undefined')
+})
+
 it.each([['--expose-gc'], [[1]], [['script.js']], [['--import=a', 'b']]])('rejects the execArgv %j', (execArgv) => {
   expect(() => handlerWith(execArgv)).toThrow(/execArgv: expected an array of Node flags/)
 })

@@ -67,7 +67,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
   #unsent: ProcessMessage[] | null = this.data.preloads.length > 0 ? [] : null
 
   constructor(options: ProcessOptions, env: NodeJS.ProcessEnv, listener: MemberListener) {
-    super(options, listener)
+    super(options, env, listener)
     const { isolation, timers } = options
     this.#memory = isolation.maxMemoryMb === null ? null : options.memory
     relayToTsxWatch()

@@ -49,7 +49,7 @@ export class HandlerThread extends PoolMember {
   #exitFailure: Failure | null = null
 
   constructor(options: MemberOptions, env: NodeJS.ProcessEnv, listener: MemberListener) {
-    super(options, listener)
+    super(options, env, listener)
     const { Piscina } = loadPiscina()
     this.#piscina = new Piscina({
       filename: workerFile(),

@@ -26,7 +26,7 @@ export const EXIT_GRACE_MS = 1_000
 /** The time limit of inherited preloads. One may wait forever for something that only the main thread gets. */
 const PRELOAD_MS = 30_000
 
-export interface MemberOptions extends Omit<MemberData, 'id' | 'limits' | 'preloads'> {
+export interface MemberOptions extends Omit<MemberData, 'id' | 'limits' | 'preloads' | 'variables'> {
   readonly flags: readonly string[]
   readonly isolation: Isolation
   readonly timers: Timers
@@ -83,15 +83,18 @@ export abstract class PoolMember {
   #isTornDown = false
   #isGone = false
 
-  constructor(options: MemberOptions, listener: MemberListener) {
+  constructor(options: MemberOptions, env: NodeJS.ProcessEnv, listener: MemberListener) {
     this.options = options
     this.listener = listener
+    const preloads = options.isolation.execArgv ? [] : options.flags.flatMap((flag) => preloadOf(flag) ?? [])
+    const names = preloads.length === 0 ? [] : Object.keys({ ...process.env, ...env })
     this.data = {
       limits: processLimits(),
       id: `${process.pid}-${sharedMonotonic()}`,
       modules: options.modules,
       uses: options.uses,
-      preloads: options.isolation.execArgv ? [] : options.flags.flatMap((flag) => preloadOf(flag) ?? []),
+      preloads,
+      variables: Object.fromEntries(names.map((name) => [name, env[name]])),
     }
     this.#isPreloading = this.data.preloads.length > 0
     this.programs = new MemberPrograms(this.data.id, this, options.watcher)
