@@ -68,6 +68,14 @@ it('does not let a preload undo the env option', async () => {
   expect(output).toContain('results: option undefined,option undefined')
 })
 
+it("does not blame a preload for a handler's port conflict", async () => {
+  const job = `import { createServer } from 'node:net'
+    export default () => new Promise(() => {
+      const first = createServer().listen(0, '127.0.0.1', () => createServer().listen(first.address().port, '127.0.0.1'))
+    })`
+  expect(await runWithPreload({ 'job.js': job })).toContain('thread died: listen EADDRINUSE')
+})
+
 it.each([['--expose-gc'], [[1]], [['script.js']], [['--import=a', 'b']]])('rejects the execArgv %j', (execArgv) => {
   expect(() => handlerWith(execArgv)).toThrow(/execArgv: expected an array of Node flags/)
 })
