@@ -16,6 +16,7 @@ function copyBuild(): string {
   const built = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../.compiled', import.meta.url))
   for (const name of [
     'worker-file.js',
+    'core/error-identity.js',
     'core/errors.js',
     'core/load-lock.js',
     'core/node-flags.js',
