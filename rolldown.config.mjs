@@ -52,6 +52,7 @@ const WITHOUT_CLIENT = Object.entries({
   ],
   handlers: ['workers/handler-worker.js', 'workers/handler-process.js'],
   definitions: ['src/definitions/job-definition.js', 'src/definitions/handler.js', 'src/client/jobs/enqueue.js'],
+  blobs: ['src/blobs/blobs.js'],
 }).map(([name, paths]) => ({ name, loaded: loadedBy(paths) }))
 
 // Handler threads and other entry points use these modules, and should not load the whole client for them.
