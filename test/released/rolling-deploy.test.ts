@@ -143,6 +143,8 @@ describe.each(RELEASES)('release $version and the current build', ({ version, re
         const url = store === 'postgres' ? `${oldUrl()}?application_name=api` : oldUrl()
         const producer = startProducer(url, 'old', { HOLDFAST_DIST: oldDist() })
         await producer.line('ready')
+        const ledger = join(folder.path, `${store}-producer-ledger`)
+        await retryUntil(() => readLedger(ledger).accepted.size > 0, 'the producer has stored its only job')
         const refusal = {
           code: 'UNSUPPORTED',
           message: expect.stringMatching(/may be a worker or producer of an earlier release.*migrate --force/),
