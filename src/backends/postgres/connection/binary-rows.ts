@@ -23,9 +23,15 @@ const LENGTH_BYTES = 4
 const HEADER_BYTES = 1 + LENGTH_BYTES
 const NULL_LENGTH = -1
 
-/** The chunks are freed after use, so they must come from Node, and only the driver may listen for them. */
-export const canReadRows = ({ stream }: Connection): boolean =>
-  RUNTIME === 'Node' && stream instanceof Socket && stream.listenerCount('data') === 1
+/**
+ * The chunks are freed after use, so they must come from Node, and only the driver may listen for them. The driver's
+ * private `readyForQuery` event returns the socket to it.
+ */
+export function canReadRows(connection: Connection): boolean {
+  const { stream } = connection
+  if (RUNTIME !== 'Node' || !(stream instanceof Socket) || stream.listenerCount('data') !== 1) return false
+  return typeof connection.listenerCount === 'function' && connection.listenerCount('readyForQuery') > 0
+}
 
 /** Binds the unnamed portal. `statement` must be ASCII. */
 export function bindMessage(statement: string, values: Fields, columns: BinaryColumns): Buffer {

@@ -28,7 +28,9 @@ export function isPostgresPool(value: unknown): value is Pool {
   if (typeof value !== 'object' || value === null) return false
   const { connect, query, totalCount, idleCount, options } = value as Readonly<Record<string, unknown>>
   if (typeof connect !== 'function' || typeof query !== 'function') return false
-  return typeof totalCount === 'number' && typeof idleCount === 'number' && typeof options === 'object'
+  return (
+    typeof totalCount === 'number' && typeof idleCount === 'number' && typeof options === 'object' && options !== null
+  )
 }
 
 /** Throws INVALID_ARGUMENT or INVALID_URL. */

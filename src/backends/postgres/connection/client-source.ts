@@ -59,7 +59,8 @@ export class PoolBorrower {
         if (client === undefined) return rejectRequest(error ?? noConnection(this.server, this.waitMs))
         client.on('error', ignoreConnectionError)
         if (this.pendingRequests.delete(rejectRequest)) resolve(client)
-        else release(client)
+        // The pool calls the next request from within a release, so many late ones would overflow the stack.
+        else queueMicrotask(() => release(client))
       })
     })
   }

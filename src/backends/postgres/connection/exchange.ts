@@ -5,6 +5,7 @@ import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { requestBytes, Transfers } from '../../shared/transfers.ts'
 import { BinaryArray } from './binary-array.ts'
 import type { BinaryColumns } from './binary-rows.ts'
+import { bytesReadBy } from './driver-socket.ts'
 import { type ClassifiedError, classifyError, type Stage, timedOut } from './errors.ts'
 import {
   type Callback,
@@ -71,10 +72,6 @@ export function preparedName({ text }: Prepared): string {
 /** A statement that times out with this much data marks the link as slow, for `SLOW_LINK_MS`. */
 const SLOW_LINK_BYTES = 2 * 1024 * 1024
 const SLOW_LINK_MS = 600_000
-
-/** The native driver has no socket. */
-const bytesReadBy = (client: object): number =>
-  (client as { connection?: { stream?: { bytesRead?: number } } }).connection?.stream?.bytesRead ?? 0
 
 /** The native driver, which has no `connection`, sends every parameter as text. */
 function toDriverValue(client: object, value: unknown): unknown {

@@ -7,6 +7,7 @@ import { Client, type ClientConfig, Pool, type PoolClient } from 'pg'
 import type { Timers } from '../../../core/clock.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { type ClientSource, PoolBorrower, release } from './client-source.ts'
+import { dropConnection } from './driver-socket.ts'
 import { classifyError, isStartupRefused, optionsRejected } from './errors.ts'
 import { DEFAULT_PORT, type Endpoint, serverOf, type Target } from './location.ts'
 import { withStallFallbacks } from './stall-fallbacks.ts'
@@ -85,6 +86,7 @@ export class OwnPool implements ClientSource {
   private readonly clients = new Set<PoolClient>()
   /** Connections that have already received the SET commands. */
   private readonly configuredClients = new WeakSet<PoolClient>()
+  private readonly endpointIndexes = new WeakMap<object, number>()
   private omitsSettings: boolean
   /** The index of the current endpoint. */
   private endpointIndex = 0
@@ -100,9 +102,11 @@ export class OwnPool implements ClientSource {
     this.omitsSettings = options.omitsSettings
     this.server = serverOf(target)
     const nextConfig = (): ClientConfig => this.config()
+    const recordEndpoint = (client: Client): unknown => this.endpointIndexes.set(client, this.endpointIndex)
     class NextClient extends Client {
       constructor() {
         super(nextConfig())
+        recordEndpoint(this)
         withStallFallbacks(this)
       }
     }
@@ -166,15 +170,14 @@ export class OwnPool implements ClientSource {
   }
 
   failOver(client: PoolClient): void {
-    const { endpoints } = this.options.target
-    this.advanceFrom(endpoints.findIndex(({ host, port }) => client.host === host && client.port === port))
+    this.advanceFrom(this.endpointIndexes.get(client) ?? this.endpointIndex)
   }
 
   async close(): Promise<void> {
     this.borrower.close()
     await this.pool.end()
     const destroySockets = (): void => {
-      for (const { connection } of this.clients) connection.stream.destroy()
+      for (const client of this.clients) dropConnection(client)
     }
     this.timers.set(destroySockets, CLOSE_GRACE_MS, true)
   }

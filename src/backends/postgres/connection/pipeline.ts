@@ -33,10 +33,14 @@ const PARAMETER_BYTES_MAX = 32 * 1024
 
 const isPrimitive = (value: unknown): boolean => value === null || typeof value !== 'object'
 
+/** The driver does not document these methods of its connection. Without one, statements are sent one at a time. */
+const MESSAGES = ['close', 'parse', 'bind', 'describe', 'execute', 'sync'] as const
+
 /** The native driver, and a client in pg's own pipeline mode, accept no custom query objects. */
 function acceptsCustomQueries(client: PoolClient): boolean {
   const { connection, pipeline } = client as { connection?: Partial<Connection>; pipeline?: unknown }
-  if (connection?.parse === undefined || pipeline === true) return false
+  if (!connection?.stream || pipeline === true) return false
+  if (MESSAGES.some((name) => typeof connection[name] !== 'function')) return false
   // Before version 8.2, pg overwrites the buffer of one message with the next.
   return !('writer' in connection)
 }

@@ -15,14 +15,13 @@ import { proveScram } from './scram.ts'
 
 interface ClientInternals {
   password: unknown
-  saslSession: { response: string; message: string }
+  saslSession?: { response: string; message: string }
   readonly connection?: {
     readonly stream: unknown
-    emit(event: 'error', error: unknown): void
     sendSCRAMClientFinalMessage(response: string): void
   }
-  _getPassword?(done: () => void): void
-  _handleAuthSASLContinue?(message: { readonly data: string }): unknown
+  _getPassword?(...args: unknown[]): unknown
+  _handleAuthSASLContinue?(message?: { readonly data?: unknown }, ...rest: unknown[]): unknown
 }
 
 /** Call this before the client connects, and never on a client that the application can use. */
@@ -39,10 +38,12 @@ export function withStallFallbacks(client: Client): Client {
 function addLookup(socket: Socket): void {
   // A socket from the application's `stream` option may connect in its own way.
   if (socket.connect !== Socket.prototype.connect) return
-  const connect = socket.connect.bind(socket)
   Object.assign(socket, {
-    connect: (port: number | string, host?: string) =>
-      host === undefined ? connect(String(port)) : connect({ port: Number(port), host, lookup: lookupHost }),
+    connect: (...args: unknown[]): unknown => {
+      const [port, host, ...rest] = args
+      const withLookup = typeof host === 'string' ? [{ port: Number(port), host, lookup: lookupHost }, ...rest] : args
+      return Reflect.apply(Socket.prototype.connect, socket, withLookup)
+    },
   })
 }
 
@@ -60,13 +61,15 @@ function onStall(fallback: () => void): () => boolean {
 
 function addPasswordFile(client: ClientInternals, read: () => string | null): void {
   const { _getPassword: getPassword } = client
-  if (getPassword === undefined || client.password !== null) return
-  client._getPassword = (done) => {
+  if (typeof getPassword !== 'function' || client.password !== null) return
+  client._getPassword = (...args) => {
+    const [done] = args
+    if (args.length !== 1 || typeof done !== 'function' || done.length > 0) return getPassword.apply(client, args)
     const finish = onStall(() => {
       client.password = read()
       if (client.password !== null && finish()) done()
     })
-    getPassword.call(client, () => {
+    return getPassword.call(client, () => {
       if (finish()) done()
     })
   }
@@ -74,40 +77,40 @@ function addPasswordFile(client: ClientInternals, read: () => string | null): vo
 
 function addScram(client: ClientInternals): void {
   const { _handleAuthSASLContinue: answerChallenge, connection } = client
-  if (answerChallenge === undefined || connection === undefined) return
-  client._handleAuthSASLContinue = (message) => {
+  if (typeof answerChallenge !== 'function' || typeof connection?.sendSCRAMClientFinalMessage !== 'function') return
+  client._handleAuthSASLContinue = async (message, ...rest) => {
     const { stream } = connection
-    const session = client.saslSession
+    const { saslSession: session, password } = client
+    const serverFirst = message?.data
+    const answerUnaided = (): unknown => answerChallenge.call(client, message, ...rest)
+    if (typeof session?.response !== 'string' || typeof serverFirst !== 'string' || typeof password !== 'string')
+      return answerUnaided()
     const send = (result: { readonly response: string }): void => {
       if (!finish()) return
       Object.assign(session, result, { message: 'SASLResponse' })
       connection.sendSCRAMClientFinalMessage(result.response)
     }
-    const fail = (error: unknown): void => {
-      if (finish()) connection.emit('error', error)
-    }
+    // The copy below may be the cause of an error. If it is not, the driver fails again, and reports the error itself.
+    const fail = (): unknown => finish() && answerUnaided()
     // The driver validates the challenge before it uses the pool, so the fallback never sees an invalid one. The driver
     // also checks the server's signature afterwards.
     const finish = onStall(() => {
       try {
         const certificate = stream instanceof TLSSocket ? stream.getPeerCertificate()?.raw : undefined
-        const password = String(client.password)
-        const proof = proveScram({ password, clientFirst: session.response, serverFirst: message.data, certificate })
+        const proof = proveScram({ password, clientFirst: session.response, serverFirst, certificate })
         if (proof !== null) send(proof)
-      } catch (error) {
-        fail(error)
+      } catch {
+        fail()
       }
     })
     // The driver works on a copy, so that its late result cannot disturb a connection that is already in use.
     const copy = { ...session }
-    const relay = {
-      stream,
-      emit: (_event: string, error: unknown) => fail(error),
-      sendSCRAMClientFinalMessage: () => send(copy),
+    const relay = { stream, emit: fail, sendSCRAMClientFinalMessage: () => send(copy) }
+    const standIn: unknown = Object.create(client, { saslSession: { value: copy }, connection: { value: relay } })
+    try {
+      return await answerChallenge.call(standIn, message, ...rest)
+    } catch {
+      return fail()
     }
-    return answerChallenge.call(
-      Object.create(client, { saslSession: { value: copy }, connection: { value: relay } }),
-      message,
-    )
   }
 }

@@ -32,6 +32,8 @@ type ClientLocation = Omit<RedisLocation, keyof ClientSettings>
 function readClientLocation(client: RedisClient): ClientLocation {
   if ('startupNodes' in client && Array.isArray(client.startupNodes))
     return clusterLocation(client.startupNodes, client)
+  if ('nodes' in client && typeof client.nodes === 'function')
+    return clusterLocation(addressesOf(client.nodes()), client)
   const options: RedisOptions = client.options
   rejectKeyPrefix(options.keyPrefix)
   const sentinels = options.sentinels ?? []
@@ -45,6 +47,12 @@ function readClientLocation(client: RedisClient): ClientLocation {
         : [{ host: options.host ?? 'localhost', port: options.port ?? 6379 }],
     database: options.db ?? 0,
   }
+}
+
+/** A Cluster's `startupNodes` is private to the driver. The public list is empty until the client has connected. */
+function addressesOf(nodes: readonly RedisClient[]): readonly object[] {
+  if (nodes.length > 0) return nodes.map(({ options }) => options)
+  throw invalidArgument('store', 'the Cluster client knows no node; connect it first, or pass a redis+cluster:// URL')
 }
 
 function clusterLocation(nodes: readonly unknown[], client: RedisClient): ClientLocation {

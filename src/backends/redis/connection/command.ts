@@ -5,7 +5,7 @@
  */
 import type { Writable } from 'node:stream'
 import { Command, type Redis } from 'ioredis'
-import type { RedisArgument } from './servers.ts'
+import type { RedisArgument, RedisReply } from './servers.ts'
 
 class TextCommand extends Command {
   private readonly text: string
@@ -29,7 +29,8 @@ class BinaryCommand extends Command {
   }
 
   /** Writes the command up to its last binary argument. The driver writes the returned rest immediately. */
-  override toWritable(socket: Writable): string {
+  override toWritable(socket?: Partial<Writable>): string | Buffer {
+    if (typeof socket?.write !== 'function') return new Command(this.name, this.#values.map(toPlain)).toWritable({})
     let text = `*${this.#values.length + 1}${separator(this.name.length)}${this.name}`
     for (const value of this.#values) {
       if (typeof value !== 'object') text += separator(Buffer.byteLength(String(value))) + value
@@ -51,19 +52,36 @@ export function commandOf(name: string, args: readonly RedisArgument[]): Command
   return isText(args) ? new TextCommand(name, args) : new BinaryCommand(name, args)
 }
 
+/** `sendCommand`, `stream`, and a command's `toWritable` and `promise` are private to the driver. */
 export function sendCommand(
-  redis: Pick<Redis, 'sendCommand' | 'stream'>,
+  redis: Pick<Redis, 'callBuffer'> & Partial<Pick<Redis, 'sendCommand' | 'stream'>>,
   name: string,
   args: readonly RedisArgument[],
-): Command {
-  const command = commandOf(name, args)
+): Promise<RedisReply> {
+  const command = typeof Command.prototype.toWritable === 'function' ? commandOf(name, args) : null
+  if (typeof redis.sendCommand !== 'function' || typeof command?.promise?.then !== 'function')
+    return redis.callBuffer(name, args.map(toPlain)).catch(throwWithoutArguments) as Promise<RedisReply>
   // The pieces of a binary command leave in one system call.
   const corked = command instanceof BinaryCommand ? redis.stream : null
-  corked?.cork()
+  corked?.cork?.()
   redis.sendCommand(command)
-  corked?.uncork()
-  return command
+  corked?.uncork?.()
+  return command.promise
 }
+
+function toPlain(value: RedisArgument): string | number | Buffer {
+  if (typeof value !== 'object') return value
+  return Buffer.concat('prefix' in value ? [Buffer.from(value.prefix), value.bytes] : [value])
+}
+
+/** The driver attaches the command to its error, and the arguments can contain a password. */
+function throwWithoutArguments(error: unknown): never {
+  Reflect.deleteProperty(Object(error), 'command')
+  throw error
+}
+
+/** Without the driver's socket, a large reply does not extend its timeout. */
+export const bytesReadBy = ({ stream }: Partial<Pick<Redis, 'stream'>>): number => Number(stream?.bytesRead) || 0
 
 function isText(args: readonly RedisArgument[]): args is readonly (string | number)[] {
   return args.every((argument) => typeof argument !== 'object')

@@ -12,7 +12,7 @@ import { Deadlines } from '../../../core/time/deadlines.ts'
 import { type Login, readInTime } from '../../shared/login.ts'
 import { Transfers } from '../../shared/transfers.ts'
 import { coalesced } from '../coalesced.ts'
-import { sendCommand } from './command.ts'
+import { bytesReadBy, sendCommand } from './command.ts'
 import { connectorOf } from './connectors.ts'
 import {
   cannotConnect,
@@ -133,6 +133,8 @@ export class Connection {
     if (report.isLoading) throw replyError(new Error('LOADING'), server)
     // @guard redis-rejects-replica
     if (!report.isPrimary && !acceptsReplica) throw replyError(new Error('READONLY role: replica'), server)
+    // Replies that were already buffered still arrive after the timeout has dropped the socket.
+    if (this.isDropped) throw notConnected(server)
     return report
   }
 
@@ -141,20 +143,20 @@ export class Connection {
     const { server } = this.target
     if (!this.isOpen) return Promise.reject(notConnected(server))
     return new Promise((resolve, reject) => {
-      const { stream } = this.redis
-      const command = sendCommand(this.redis, name, args)
+      const { redis } = this
+      const replied = sendCommand(redis, name, args)
       const isUpload = this.transfers.startUpload(args)
-      let { bytesRead } = stream
+      let bytesRead = bytesReadBy(redis)
       let isSettled = false
       const expire = (): void => {
         if (isSettled) return
-        const extensionMs = this.isOpen ? this.transfers.extensionMs(timeoutMs, stream.bytesRead - bytesRead) : 0
+        const extensionMs = this.isOpen ? this.transfers.extensionMs(timeoutMs, bytesReadBy(redis) - bytesRead) : 0
         if (extensionMs === 0) {
           this.drop()
           reject(timedOut(server, timeoutMs))
           return
         }
-        if (extensionMs === timeoutMs) bytesRead = stream.bytesRead
+        if (extensionMs === timeoutMs) bytesRead = bytesReadBy(redis)
         deadline = this.deadlines.add(extensionMs, expireSoon)
         this.wiring.slowLink?.extendBy(extensionMs)
       }
@@ -162,7 +164,7 @@ export class Connection {
       // timeout lets that reply be read first.
       const expireSoon = (): void => this.wiring.timers.defer(expire)
       let deadline = this.deadlines.add(timeoutMs, expireSoon)
-      command.promise.then(
+      replied.then(
         (reply: RedisReply) => {
           isSettled = true
           this.deadlines.delete(deadline)
