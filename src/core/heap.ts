@@ -5,14 +5,19 @@ import { numericFlag } from './node-flags.ts'
 /** Each buffer may take a quarter of the heap, which leaves room for the caller's values and for requests in flight. */
 const HEAP_DIVISOR = 4
 
-/** The maximum size of the encoded payloads that wait to be sent to the store. */
-export const UNSENT_BYTES_MAX = Math.floor(getHeapStatistics().heap_size_limit / HEAP_DIVISOR)
-
 /** `heap_size_limit` includes the young generation (48 to 192 MB), which overstates what a small heap can retain. */
 function oldSpaceBytes(): number {
   const megabytes = numericFlag('--max-old-space-size')
   return Math.min(megabytes * 2 ** 20 || Number.POSITIVE_INFINITY, getHeapStatistics().heap_size_limit)
 }
+
+/**
+ * The maximum size of the encoded payloads that wait to be sent to the store. On Node 24, a quarter of a small heap can be
+ * all of its old space.
+ */
+export const UNSENT_BYTES_MAX = Math.floor(
+  Math.min(getHeapStatistics().heap_size_limit / HEAP_DIVISOR, oldSpaceBytes() / 2),
+)
 
 /** The payloads of one bulk call and its bookkeeping together. The rest of the heap is left for the caller's own data. */
 export const BULK_CALL_BYTES_MAX = Math.floor(oldSpaceBytes() * 0.6)
