@@ -32,6 +32,8 @@ const RELEASE = [
   /^test\/(ai\/long-conversation|chaos\/soak|runtime\/(heap|peers))\./,
   // Tests beside other products: BullMQ, ffmpeg, S3, and the backup tools of each store.
   /^test\/(importer|media|operations|s3)\//,
+  // The chat example, the killed demo, and a Cluster under load.
+  /^test\/(cli\/(ai-pipeline|demo-kill)|redis\/cluster\/cluster-load)\./,
 ]
 
 /** These files spend most of their time in child processes, in several servers or in a browser. */
@@ -39,7 +41,7 @@ const PROCESSES = [
   /^test\/(bundle|chaos|compatibility|move|package|pool|producers|servers)\//,
   /^test\/(bench|conformance\/coverage|support\/test-command|types\/projects|xstate\/versions)\./,
   /^test\/adapters\/(examples|request-bodies)\./,
-  /^test\/cli\/(ai-pipeline|demo|demo-kill|demo-redis|examples|order-machine|stop|work|work-resources)\./,
+  /^test\/cli\/(demo|demo-redis|examples|order-machine|stop|work|work-resources)\./,
   /^test\/dashboard\/(.*page|command|entities|keys|machines|operation|server)\./,
   /^test\/docs\/(example|recipes|tutorial)\./,
   /^test\/(blobs\/cli|cli\/entities|released\/previous-release|transactional\/outbox|xstate\/values)\./,

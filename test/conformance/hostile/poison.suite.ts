@@ -9,7 +9,8 @@ import { isSharedByProcesses, type SuiteContext } from '../harness.ts'
 
 const task = defineJob<string>('task')
 const GOOD = 50
-const LEASE_MS = 400
+/** A worker that stalls for a third of its lease has not crashed, so its jobs would be released instead. */
+const LEASE_MS = 2_000
 
 interface Ended {
   readonly hf: Holdfast

@@ -95,7 +95,8 @@ export function slotsSuite({ harness }: SuiteContext): void {
       try {
         const running = hf.runUntilEmpty({ handlers: [inThread(isolated, MODULE)], concurrency: 2, ...BLOCKS })
         const refusal = { code: 'INTERNAL', message: expect.stringMatching(/cannot be terminated/) }
-        await expect(within(running, 'it gives up')).rejects.toMatchObject(refusal)
+        const progress = async () => (await hf.stats()).counts
+        await expect(within(running, 'it gives up', { progress })).rejects.toMatchObject(refusal)
         // The first lost slot may have been reused once before the second was lost.
         expect((await hf.stats()).counts.queued).toBeGreaterThan(0)
       } finally {

@@ -147,7 +147,13 @@ export function admissionSuite({ harness }: SuiteContext): void {
     ]
     await harness().worker(hf, { handlers, concurrency: 64, resources: { cpu: 2 } })
     const countOf = (type: string): number => held.started.filter((attempt) => attempt.type === type).length
-    while (Math.min(countOf('first'), countOf('second')) < 5 && held.started.length < 60) await held.replaceOldest()
+    const isOpen = (): boolean => Math.min(countOf('first'), countOf('second')) < 5 && held.started.length < 60
+    while (isOpen()) {
+      // Jobs under 50 ms take turns by time, so a fast machine could run all 60 in one turn.
+      const endsAt = performance.now() + 50
+      await eventually(() => !isOpen() || performance.now() >= endsAt, 'the jobs have run for 50 ms')
+      if (isOpen()) await held.replaceOldest()
+    }
     expect(Math.min(countOf('first'), countOf('second'))).toBe(5)
   })
 

@@ -121,7 +121,8 @@ describe('a process is killed between a request and its reply', () => {
   it.each(ends)('renewal with %s: the job runs again after the lease expires', async (mode) => {
     const { hf, proxy, url, crew, settle, ledger } = await scene()
     const { id } = await hf.enqueue(task, { holdMs: 60_000 })
-    proxy.set({ mode, when: isCall('lease_renew') })
+    // A worker also renews a lease before the start if its claim was slow.
+    proxy.set({ mode, when: (request) => isCall('lease_renew')(request) && ledger().runs.has(id) })
     const child = crew(proxy.url)
     await hit(proxy)
     await child.kill()
