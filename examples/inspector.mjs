@@ -1,6 +1,7 @@
 // Shows running jobs in the Stately inspector.
 // Run: npm install @statelyai/inspect, then node examples/inspector.mjs
 // It opens https://stately.ai/inspect in your browser. With --no-browser it only prints the address.
+// Stately's server listens on every interface without authentication. For real jobs, use `holdfast inspect`.
 import { createWebSocketInspector } from '@statelyai/inspect'
 import { createInspectorServer } from '@statelyai/inspect/server'
 import { connect, defineJob, handle, retry } from 'holdfast'

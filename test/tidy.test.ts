@@ -178,7 +178,7 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|worker-file|importer\/import-bullmq|move\/(mark|move|reopen)|xstate\/export\/formats|client\/archive-admin|client\/entities\/entity-admin|client\/jobs\/(large|outdated)-jobs|client\/(full-health|memory-reports)|adapters\/node|core\/(heap|programs\/start-helper|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(hash-tag|nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/.*|index|worker-file|importer\/import-bullmq|move\/(mark|move|reopen)|xstate\/export\/formats|xstate\/jobs\/(inspect-jobs|stately-message)|client\/archive-admin|client\/entities\/entity-admin|client\/limits\/limit-admin|client\/jobs\/(large|outdated)-jobs|client\/(full-health|memory-reports)|adapters\/node|core\/(heap|programs\/start-helper|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(hash-tag|nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
       ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
     )

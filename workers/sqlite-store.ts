@@ -6,14 +6,10 @@
 
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
+import { CommitWatch } from '../src/backends/sqlite/connection/commit-watch.ts'
 import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
 import { type NumberedCall, StoreHost } from '../src/backends/sqlite/connection/host.ts'
-import type {
-  FromThread,
-  ThreadData,
-  ToThread,
-  WatchPurpose,
-} from '../src/backends/sqlite/connection/thread-messages.ts'
+import type { FromThread, ThreadData, ToThread } from '../src/backends/sqlite/connection/thread-messages.ts'
 import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts'
 import { systemRandom } from '../src/core/random.ts'
 import { RUNTIME } from '../src/core/runtime.ts'
@@ -23,8 +19,6 @@ import { RUNTIME } from '../src/core/runtime.ts'
  * busy 2-core machine: a limit of 1 gave 390/s, 8 gave 2.8 k/s, 64 gave 14 k/s, and 256 gave 15-22 k/s.
  */
 const GROUP_MAX = 256
-/** How often the file is polled for commits of other connections while there are listeners. */
-const WATCH_MS: Readonly<Record<WatchPurpose, number>> = { jobs: 25, jobHints: 10 }
 
 /** Nothing ever notifies this cell, so `Atomics.wait` on it is a synchronous sleep. */
 const sleeper = new Int32Array(new SharedArrayBuffer(4))
@@ -46,11 +40,12 @@ class StoreWorker {
   private readonly port: MessagePort
   private readonly host: StoreHost
   private readonly backgroundRenewer: BackgroundRenewer
-  private readonly watchTimers = new Map<WatchPurpose, NodeJS.Timeout>()
+  private readonly commitWatch: CommitWatch
 
   constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
     this.port = port
     this.host = new StoreHost(store, environment, (message: FromThread) => port.postMessage(message))
+    this.commitWatch = new CommitWatch(this.host, systemTimers, systemRandom)
     this.backgroundRenewer = new BackgroundRenewer({
       clock: { monotonic: () => sharedMonotonic() - originMs },
       timers: systemTimers,
@@ -113,7 +108,7 @@ class StoreWorker {
   private handle(message: Exclude<ToThread, { readonly kind: 'call' | 'close' }>): void {
     switch (message.kind) {
       case 'watch':
-        this.setWatch(message.purpose, message.isWatching)
+        this.commitWatch.set(message.purpose, message.isWatching)
         return
       case 'table':
         this.backgroundRenewer.add(message.id, message.terms, message.pages)
@@ -129,16 +124,8 @@ class StoreWorker {
     }
   }
 
-  private setWatch(purpose: WatchPurpose, isWatching: boolean): void {
-    clearInterval(this.watchTimers.get(purpose))
-    if (!isWatching) return
-    // The baseline is read now. If it were read at the first tick, a commit in between would never be reported.
-    this.host.poll(purpose)
-    this.watchTimers.set(purpose, setInterval(() => this.host.poll(purpose), WATCH_MS[purpose]).unref())
-  }
-
   private close(): void {
-    for (const timer of this.watchTimers.values()) clearInterval(timer)
+    this.commitWatch.stop()
     this.backgroundRenewer.stop()
     this.host.close()
     endThread(this.port)

@@ -62,8 +62,16 @@ groups:
           summary: "The backlog of {{ $labels.queue }} is growing: {{ $value }} jobs are ready"
           runbook: "docs/operations/runbooks.md#holdfastbackloggrows"
 
+      # New dead letters raise the alert, and it resolves as soon as none is open. Comparing only the open ones over
+      # time would miss a replay that fails again.
       - alert: HoldfastDeadLetters
         expr: |
+          max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
+          - (
+            max by (namespace, hf_namespace, queue) (holdfast_queue_replayed_jobs)
+            or 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
+          ) > 0
+          and
           max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
           > (
             max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"} offset 15m)
@@ -71,7 +79,7 @@ groups:
           )
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.queue }} has new dead letters ({{ $value }} in total)"
+          summary: "{{ $labels.queue }} has new dead letters ({{ $value }} open)"
           runbook: "docs/operations/runbooks.md#holdfastdeadletters"
 
       - alert: HoldfastAttemptsFail

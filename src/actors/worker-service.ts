@@ -1,6 +1,7 @@
 /** The interface through which a feature takes part in the life of a worker. `worker/services.ts` lists the services. */
 import type { Ack, ClaimedJob, Heartbeat, Reply } from '../backends/protocol/index.ts'
 import type { JobId } from '../core/job.ts'
+import type { WorkerProblem } from '../core/worker-problem.ts'
 import type { Handler } from '../definitions/handler.ts'
 import type { AttemptEnvironment } from './attempt/attempt.ts'
 import type { AttemptListener } from './attempt/job-actor.ts'
@@ -34,6 +35,8 @@ export interface ServiceHost {
 interface ServiceStatus {
   /** The reasons why the worker is unhealthy. */
   readonly problems?: readonly string[]
+  /** The problems that other processes should see. They do not make the worker unhealthy. */
+  readonly reportedProblems?: readonly WorkerProblem[]
   readonly isDeadlocked?: boolean
   readonly isOutOfResources?: boolean
   /** The running jobs use more than the last resize allows. */
@@ -67,9 +70,9 @@ export interface WorkerService extends AttemptListener, ServiceStatus {
   onPoolStarted?(models: ReadonlyMap<Handler<unknown>, Model>): void
   /** Every actor has started. */
   onStarted?(): void
-  /** Called when the worker stops claiming, and if it fails to start. */
+  /** Called when the worker begins to stop, and if it fails to start. */
   stop?(): void
-  /** Called when the worker stops claiming, and again when the store has its last ack. */
+  /** Called when the worker stops or pauses, and again when the store has its last ack. */
   onLeaving?(): void
 
   heartbeatFields?(): Partial<Heartbeat>

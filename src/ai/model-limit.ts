@@ -17,7 +17,7 @@ export interface ModelLimitOptions {
    */
   readonly limit?: LimitDefinition | Unset
   /** The key of `limit`, such as a tenant. Default: one shared quota. */
-  readonly key?: string | Unset
+  readonly key?: string | number | bigint | Unset
   /**
    * The tokens to take for each call. Default: a quarter of the characters of the prompt and tools, plus 1,000 per file,
    * plus `maxOutputTokens` or 1,000.

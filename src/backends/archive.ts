@@ -48,6 +48,8 @@ export interface Archive {
   maintain(proceed: () => Promise<boolean>): Promise<void>
   /** True if the archive is on, and a server refuses writes for memory, or is above 90% and cannot evict. */
   isNearlyFull(): Promise<boolean>
+  /** True if the last `isNearlyFull` found a server without a memory limit. */
+  readonly isUnlimited?: boolean
   /** Deletes the oldest completed jobs of nearly full servers. Returns null if it has deleted none. */
   shortenHistory(rule: DeletionRule, isActive: () => boolean): Promise<ShortenedHistory | null>
 }

@@ -54,6 +54,17 @@ export interface PeerGroup {
   canStandIn(): boolean
   /** The names of the other groups that may serve the queue. Null if waking them might not reach the right worker. */
   othersIn(queue: string): readonly string[] | null
+  /** Like `othersIn`, but also returns the known groups if waking them might not be enough. */
+  knownOthersIn(queue: string): readonly string[]
+}
+
+/** The role of the one worker in a group that keeps watching due times although it finds no jobs at them. */
+export interface Lookout {
+  /** Stays true until the worker learns that a peer has taken the role. */
+  readonly isMine: boolean
+  take(): void
+  /** Updates `isMine` in the background. Absent if the store reports changes by itself. */
+  refresh?(): void
 }
 
 /** One worker's subscription to wake-up hints. An unwanted hint is harmless. */
@@ -66,6 +77,13 @@ export interface HintSubscription {
   readonly announcesEveryJob?: boolean
   /** Returns a function that wakes about `count` idle peers. Absent if the store wakes all workers anyway. */
   joinGroup?(group: PeerGroup): (count: number) => void
+  /** Set by `joinGroup`. */
+  readonly lookout?: Lookout | undefined
+  /**
+   * Wakes an idle peer, and a worker of the other services in the same queues, for jobs that this worker cannot take. A
+   * routine hand-over can follow every job, so a store may delay it to merge it with those of the peers.
+   */
+  handOver?(isRoutine?: boolean): void
   /** True while cancellation hints are delivered reliably. Otherwise the worker must poll for cancellations. */
   readonly receivesCancels?: boolean
   /** Replaces the worker's partitions. Absent if the store wakes all workers of a topic. */

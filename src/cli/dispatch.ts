@@ -23,12 +23,14 @@ import { entitiesCommand, entityCommand } from './command/entity.ts'
 import { eventCommand } from './command/event.ts'
 import { showCommandHelp, showHelp } from './command/help.ts'
 import { importCommand } from './command/import.ts'
+import { inspectCommand } from './command/inspect.ts'
 import { dlqCommand, jobsCommand } from './command/jobs.ts'
 import { keysCommand } from './command/keys.ts'
 import { limitCommand } from './command/limit.ts'
 import { machineCommand } from './command/machine.ts'
 import { benchCommand, maintainCommand, migrateCommand } from './command/maintenance.ts'
 import { moveCommand } from './command/move.ts'
+import { namedLimitsCommand } from './command/named-limits.ts'
 import { pauseCommand, queuesCommand, resumeCommand, statsCommand } from './command/queue.ts'
 import { explainCommand, jobCommand, logsCommand, stepsCommand } from './command/read.ts'
 import { reencryptCommand } from './command/reencrypt.ts'
@@ -57,6 +59,7 @@ const COMMANDS: readonly Command[] = [
   watchCommand,
   explainCommand,
   machineCommand,
+  inspectCommand,
   cancelCommand,
   replayCommand,
   retryCommand,
@@ -81,6 +84,7 @@ const COMMANDS: readonly Command[] = [
   resumeCommand,
   limitCommand,
   keysCommand,
+  namedLimitsCommand,
   purgeCommand,
   maintainCommand,
   reencryptCommand,

@@ -8,6 +8,7 @@ import type { QueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
 import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
+import { replayedField } from '../core/replayed.ts'
 
 const QUICK_LIMIT = 1_000
 /** The count that a store reports when it stopped at `QUICK_LIMIT`. */
@@ -38,6 +39,10 @@ export function polledCounts(
   }
 }
 
+/** A store stops counting replayed dead letters at the limit, even if it knows the number of all dead letters. */
+const isReplayedCapped = ({ counts, replayed }: QueueStats): boolean =>
+  counts.dlq === CAPPED || (replayed === QUICK_LIMIT && counts.dlq > QUICK_LIMIT)
+
 /** The cached counts for one value of `atMost`. */
 class CachedCount {
   #cached: { readonly queues: Queues; readonly countedAt: number; readonly tookMs: number } | null = null
@@ -55,7 +60,11 @@ class CachedCount {
     const ageMs = this.clock.monotonic() - cached.countedAt
     if (ageMs >= MAX_AGE_MS) return this.#countFully()
     const quickCounts = await this.count(QUICK_LIMIT)
-    if (!quickCounts.some((stats) => [...Object.values(stats.counts), dueCount(stats)].includes(CAPPED)))
+    if (
+      !quickCounts.some(
+        (stats) => [...Object.values(stats.counts), dueCount(stats)].includes(CAPPED) || isReplayedCapped(stats),
+      )
+    )
       return quickCounts
     const queues = fillCappedCounts(quickCounts, cached.queues)
     if (queues === null) return this.#countFully()
@@ -94,6 +103,12 @@ function fillCappedCounts(quickCounts: Queues, fullCounts: Queues): Queues | nul
       const due = fullByQueue.get(queue)?.due
       if (due === undefined || dueCount({ due }) <= QUICK_LIMIT) return null
       stats.due = due
+    }
+    // Both numbers must come from one count. Otherwise a purge of replayed dead letters would hide open ones.
+    if (isReplayedCapped(stats)) {
+      counts.dlq = CAPPED
+      delete stats.replayed
+      Object.assign(stats, replayedField(fullByQueue.get(queue)?.replayed))
     }
     for (const state of JOB_STATES.filter((each) => counts[each] === CAPPED)) {
       counts[state] = fullByQueue.get(queue)?.counts[state] ?? 0

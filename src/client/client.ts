@@ -12,7 +12,6 @@ import { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { LimitCalls } from '../actors/kernel/limit-calls.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
-import { closedError } from '../actors/kernel/store-call.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
 import { SharedRetention } from '../actors/maintenance/shared-retention.ts'
 import { type Capabilities, type RequiredCapabilities, requireCapabilities } from '../backends/capabilities.ts'
@@ -29,6 +28,7 @@ import { SlowLink } from '../core/time/slow-link.ts'
 import { raiseProcessLimits } from '../core/values/value-limits.ts'
 import type { DashboardClient } from '../dashboard/server/dashboard.ts'
 import type { AppContext } from '../definitions/app-context.ts'
+import type { BulkFilter } from '../definitions/bulk.ts'
 import type { EnqueueOptions, JobContract } from '../definitions/job-definition.ts'
 import type {
   CheckedRequests,
@@ -42,7 +42,7 @@ import type { Argument, InputFor } from '../definitions/job-types.ts'
 import type { SignalSchemas } from '../definitions/signals.ts'
 import type { Explanation } from '../explain/explain.ts'
 import { warnOfFullStore } from '../findings/store.ts'
-import { canRequireWorkerCode, importWorkerCode } from '../load-worker.ts'
+import { canRequireWorkerCode, importWorkerCode, requireWorkerCode } from '../load-worker.ts'
 import { findTracing } from '../observe/tracing.ts'
 import type { Transaction } from '../transactions/caller-transaction.ts'
 import type { Engine } from '../worker/engine.ts'
@@ -51,6 +51,7 @@ import {
   type AnyWorkerOptions,
   type GivesContext,
   parseStopDeadline,
+  type RunLimits,
   type StopOptions,
   type Worker,
   type WorkerOptions,
@@ -82,6 +83,7 @@ import { LateHooks } from './hooks/late-hooks.ts'
 import { WorkerDefinitions } from './hooks/worker-definitions.ts'
 import { definitionContext } from './jobs/enqueue.ts'
 import { warnOfUnsafeResend } from './jobs/enqueue-errors.ts'
+import type { HistoryOptions, QueueHistory } from './jobs/history.ts'
 import type { JobHandle, JobHandleFor, ResultOptions } from './jobs/job-handle.ts'
 import { listJobs } from './jobs/job-list.ts'
 import type { LogOptions } from './jobs/job-logs.ts'
@@ -195,6 +197,11 @@ export interface Holdfast
   ): Promise<JobDetail | null>
   /** Returns one page of jobs, newest first. */
   list(options?: ListOptions): Promise<JobPage>
+  /**
+   * Counts the jobs that `list()` would return for this filter, and also ignores conditions that are `undefined`. With
+   * only `queue` and `state`, it costs as much as `stats()`. Any other condition scans the jobs in short steps.
+   */
+  count(filter?: BulkFilter): Promise<number>
   /** Returns the attempts of a job, oldest first, including a running attempt. Empty if the job does not exist. */
   attempts(id: JobId): Promise<readonly AttemptRecord[]>
   /** Explains what happened to a job, why it is not running, and what happens next. Null if the job does not exist. */
@@ -243,6 +250,11 @@ export interface Holdfast
   retryNow(id: JobId): Promise<void>
   /** Returns job counts by state, the number of ready jobs, and how long the oldest ready job has waited. */
   stats(queue?: string): Promise<Stats>
+  /**
+   * Returns the throughput and latency over time, as in the dashboard's charts. Workers report their attempts with each
+   * heartbeat, so the history lags by a few seconds, and includes jobs that have been deleted.
+   */
+  history(options?: HistoryOptions): Promise<QueueHistory>
   /** Returns the statistics of each queue that has jobs. */
   queues(): Promise<readonly QueueStats[]>
   /** @deprecated Use `queues()`. */
@@ -273,12 +285,13 @@ export interface Holdfast
     options: WorkerOptions<Context> & GivesContext<Context, Keys>,
   ): Promise<Worker>
   /**
-   * Runs jobs until no job is ready, and returns the number of jobs started. Does not wait for delayed jobs or retries
-   * that are not due. Rejects with INTERNAL if so many handlers are stuck that the worker stops claiming jobs (see
-   * `worker.lostSlots`). Also does any overdue maintenance, which adds up to 5 s.
+   * Runs jobs until no job is ready, and returns the number of jobs started. `signal` and `maxJobs` end the run earlier,
+   * and `waitForDue` makes it wait for delayed jobs and retries.
+   * Rejects with INTERNAL if so many handlers are stuck that the worker stops claiming jobs (see
+   * `worker.lostSlots`). Also does any overdue maintenance, which adds up to 5 s unless `signal` is aborted.
    */
   runUntilEmpty<Context = AppContext, Keys extends PropertyKey = never>(
-    options: WorkerOptions<Context> & GivesContext<Context, Keys>,
+    options: WorkerOptions<Context> & RunLimits & GivesContext<Context, Keys>,
   ): Promise<number>
   /**
    * Stops the workers of this client, as `worker.stop()` does, and closes the store. Waits at most 5 s for the store to
@@ -505,6 +518,8 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     getByIdempotencyKey: (queue: string, key: string, options?: { readonly followReplays?: boolean }) =>
       jobs.getByIdempotencyKey(queue, key, options),
     list: (options: ListOptions = {}) => listJobs(options, engine),
+    count: async (filter: BulkFilter = {}) => (await import('./jobs/job-count.ts')).countJobs(filter, engine),
+    history: async (options: HistoryOptions = {}) => (await import('./jobs/history.ts')).readHistory(options, engine),
     attempts: (id: JobId) => jobs.attempts(id),
     explain: (id: JobId) => jobs.explain(id),
     result: (id: JobId, options?: ResultOptions) => jobs.result(id, options),
@@ -528,13 +543,11 @@ function createClient(services: ReturnType<typeof createServices>): Holdfast {
     ...streamCalls(streams, consumers),
     metrics: () => metrics.text(),
     worker: async (options: AnyWorkerOptions) => (await startWorker(options, false)).worker,
-    runUntilEmpty: async (options: AnyWorkerOptions) => {
-      const { runtime, worker } = await startWorker(options, true)
-      const becameIdle = await services.runMaintenance.accompany(runtime)
-      await worker.stop()
-      if (!becameIdle) throw runtime.fatal ?? closedError()
-      return runtime.startedCount
-    },
+    runUntilEmpty: async (options: AnyWorkerOptions & RunLimits) =>
+      (requireWorkerCode() ?? (await importWorkerCode())).runBounded(options, {
+        start: (onCreated) => startWorker(options, true, onCreated),
+        maintain: ({ published }, idle, signal) => services.runMaintenance.accompany(published, idle, signal),
+      }),
     close: async (options: StopOptions = {}) => {
       const deadlineMs = parseStopDeadline(options)
       const stoppingWorkers = [...runtimes].map((runtime) => runtime.stop(deadlineMs))

@@ -17,6 +17,7 @@ import { readHookStatus } from '../explain/hook-status.ts'
 import { readLimitUsage } from '../explain/limit-status.ts'
 import { readHeads } from '../explain/step-summaries.ts'
 import { readUnresolved } from '../findings/dead-letters.ts'
+import { withLimitFindings } from '../findings/named-limits.ts'
 import { readStoreFindings } from '../findings/store.ts'
 import { type ScheduleInfo, toScheduleInfo } from '../schedules/schedule-info.ts'
 import { toRecords } from '../steps/checkpoint.ts'
@@ -38,6 +39,7 @@ import type { ResumeContext } from './subjobs/replay-progress.ts'
 const STATES_PER_READ = 1_000
 
 type Context = Pick<Engine, 'clock' | 'logger' | 'middleware' | 'namespace' | 'dependencyResolver' | 'bodyBytesMax'> &
+  Pick<Engine, 'limits' | 'timers'> &
   ResumeContext
 
 /** Adds the bulk calls, `dashboard()` and the stubs for other libraries' methods, and freezes the client. */
@@ -66,7 +68,7 @@ function checkBodyInput(input: unknown, limit: number): void {
 
 export const dataSourceOf = (
   calls: ClientMethods,
-  { backend, clock, bodyBytesMax, ...resuming }: Omit<Context, 'logger'>,
+  { backend, clock, bodyBytesMax, limits, ...resuming }: Omit<Context, 'logger'>,
 ): DataSource => ({
   ...calls,
   workers: async () => infosOf(await seenAndLoadingWorkers(backend)),
@@ -101,12 +103,16 @@ export const dataSourceOf = (
     return typeof bytes === 'number' ? bytes : null
   },
   queueMemory: async (memoryOf) => (await backend.ask('store.health', { memoryOf })).memory?.queues[0] ?? null,
-  storeFindings: () => readStoreFindings(backend),
+  storeFindings: () => withLimitFindings(readStoreFindings(backend), { backend, clock, ...resuming }),
+  explainReader: { backend, toRecord },
   unresolved: (deadLetters) => readUnresolved(deadLetters, backend, clock.now()),
   now: () => clock.now(),
   stats: polledCounts(backend, clock),
   usage: async (queue) => (await backend.ask('queue.policy', { changes: [], usage: [queue] })).usage[0] ?? null,
   namedLimits: () => readLimitUsage(backend, null),
+  setLimitPause: async (target, forMs) =>
+    (await import('./limits/limit-admin.ts')).setLimitPause({ backend, limits }, target, forMs),
+  limitWaits: async (jobs) => (await import('../explain/listed-limit-waits.ts')).readListedLimitWaits(jobs, backend),
   pausedKeys: (query) => backend.ask('key.list', { ...query, keys: null, onlyPaused: true }),
   publishedAfter: async (positions) => {
     if (positions.length === 0) return []

@@ -17,6 +17,8 @@ const EQUIVALENTS = {
   ...{ process: WORKER, work: WORKER, consume: WORKER, every: SCHEDULE, upsertJobScheduler: SCHEDULE },
   getJob: 'hf.get(id), or hf.getByIdempotencyKey(queue, key) for a custom jobId',
   ...{ getJobs: 'hf.list({ state })', getJobCounts: 'hf.stats()' },
+  ...{ getJobCountByTypes: 'hf.count({ queue, state })', getMetrics: 'hf.history({ queue, since })' },
+  promoteJobs: 'hf.retryNowMany({ queue })',
   ...{ drain: 'hf.purge(queue, { state })', clean: 'hf.purge(queue, { state, olderThan })' },
   obliterate: 'hf.purge(queue, { state }), which removes no running job, limit or schedule',
   ...{ updateData: 'hf.update(id, { input })', changePriority: 'hf.update(id, { priority })' },

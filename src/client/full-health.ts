@@ -1,15 +1,39 @@
-/** Reads the health for `doctor`. `health()` must answer a probe quickly, but a person can wait for a slow store. */
-import { DEFAULTS } from '../core/options/config.ts'
-import { readStoreFindings } from '../findings/store.ts'
+/** The reads of `doctor`. `health()` must answer a probe quickly, but a person can wait for a slow store. */
+import type { Finding } from '../findings/finding.ts'
+import { withLimitFindings } from '../findings/named-limits.ts'
+import { LONG_WAIT_MS } from '../findings/rules.ts'
+import { readStalledJobs, type Workload } from '../findings/stalled-jobs.ts'
+import { clockSkewFindings, readStoreFindings } from '../findings/store.ts'
+import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import type { Holdfast } from './client.ts'
 import { clientInternals } from './client-internals.ts'
-import type { Health } from './store-operations.ts'
+import { toRecord } from './jobs/job-record.ts'
+import { type Health, storeHealth } from './store-operations.ts'
 
-export async function readFullHealth(client: Holdfast): Promise<Health> {
-  const health = await client.health({ rights: true })
-  const others = health.warnings.filter(({ kind }) => kind !== 'store_unchecked')
-  if (others.length === health.warnings.length) return health
-  const findings = await readStoreFindings(clientInternals(client).engine.backend, DEFAULTS.callDeadlineMs)
-  const kinds = new Set(findings.map(({ kind }) => kind))
-  return { ...health, warnings: [...findings, ...others.filter(({ kind }) => !kinds.has(kind))] }
+/** An inspection needs several times as many round trips as the call that measures the latency. */
+const INSPECTION_FACTOR = 10
+
+export type FullHealth = Pick<Health, 'store' | 'warnings'>
+export type Workers = Workload['workers']
+
+export async function readFullHealth(client: Holdfast): Promise<FullHealth> {
+  const { engine } = clientInternals(client)
+  const store = await storeHealth(engine, () => engine.backend.readHealth({ rights: true }))
+  const { clockAheadMs, latencyMs } = store
+  if (clockAheadMs === null || latencyMs === null) return { store, warnings: [] }
+  const timeLimitMs = Math.max(engine.backend.deadlineMs, INSPECTION_FACTOR * latencyMs)
+  const findings = await withLimitFindings(readStoreFindings(engine.backend, timeLimitMs), engine)
+  return { store, warnings: [...findings, ...clockSkewFindings(clockAheadMs, latencyMs)] }
 }
+
+/** Unlike `hf.workers()`, it includes the workers that are still loading their modules. */
+export const readAllWorkers = async (client: Holdfast): Promise<Workers> =>
+  infosOf(await seenAndLoadingWorkers(clientInternals(client).engine.backend))
+
+export async function readLastHour(client: Holdfast, nowMs: number): Promise<Workload['minutes']> {
+  const request = { everyMs: 60_000, since: nowMs - LONG_WAIT_MS } as const
+  return (await clientInternals(client).engine.backend.ask('store.series', request)).buckets
+}
+
+export const findStalledJobs = (client: Holdfast, workload: Workload): Promise<readonly Finding[]> =>
+  readStalledJobs({ backend: clientInternals(client).engine.backend, toRecord }, workload)

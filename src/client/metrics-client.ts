@@ -1,6 +1,8 @@
 /** Connects a client to its Prometheus metrics, and declares `hf.metrics()`. */
 import { Membership } from '../actors/kernel/membership.ts'
+import type { Reply } from '../backends/protocol/index.ts'
 import { DEFAULTS, LIMITS } from '../core/options/config.ts'
+import type { DemandInput, KeyReading } from '../observe/demand.ts'
 import { Metrics } from '../observe/metrics.ts'
 import type { QueueAndType } from '../observe/process-metrics.ts'
 import type { MetricsRegistry } from '../observe/registry.ts'
@@ -40,7 +42,8 @@ export function createMetrics(context: MetricsContext): Metrics {
     ...{ namespace, clock, timers, store: backend.backend.name },
     ping: () => backend.ask('store.health', {}),
     queues: polledCounts(backend, clock),
-    keyBlockedJobs: (queues: readonly string[]) => countKeyBlockedJobs(queues, backend),
+    keys: (queues: readonly string[]) => readKeys(queues, backend),
+    demand: async (input: DemandInput) => (await import('../observe/demand.ts')).readQueueDemand(backend, input),
     workers: () => countWorkers(membership, backend),
     topics: () => topics.list({ withOwners: false }),
     streams: () => streams.list(),
@@ -56,9 +59,10 @@ async function countWorkers(membership: Membership, backend: Engine['backend']):
   await membership.refresh()
   const { recent, live, listed } = membership.counts
   const notClaiming = (await membership.list()).filter(({ isStopping }) => isStopping).slice(0, live)
-  const stopping = notClaiming.filter(({ isLoading }) => !isLoading).length
+  const paused = notClaiming.filter(({ isPaused }) => isPaused).length
+  const stopping = notClaiming.filter(({ isLoading }) => !isLoading).length - paused
   const lateLoading = live > recent ? await countLateLoading(membership, backend) : 0
-  return { live: Math.max(0, live - notClaiming.length - lateLoading), stopping, silent: listed - live }
+  return { live: Math.max(0, live - notClaiming.length - lateLoading), paused, stopping, silent: listed - live }
 }
 
 /**
@@ -71,25 +75,18 @@ async function countLateLoading({ others }: Membership, backend: Engine['backend
   return workers.filter(({ id, isLoading }) => isLoading && !others.some((member) => member.id === id)).length
 }
 
-/** Counts the ready jobs of the paused and limited keys on the first page of each queue's keys. */
-async function countKeyBlockedJobs(
-  queues: readonly string[],
-  backend: Engine['backend'],
-): Promise<Map<string, number>> {
-  const blockedJobs = new Map<string, number>()
-  if (queues.length === 0) return blockedJobs
+/** Reads the first page of keys of each queue in which a key may be blocked. */
+async function readKeys(queues: readonly string[], backend: Engine['backend']): Promise<KeyReading> {
+  const pages = new Map<string, Reply<'key.list'>>()
   const { policies, usage } = await backend.ask('queue.policy', { changes: [], usage: queues })
   for (const { queue, parked } of usage) {
     // Listing keys scans the backlog, so skip queues in which no claim has parked (deferred) a job. Fair queues do not
     // report that number.
     if (parked === 0 && !policies.some((policy) => policy.queue === queue && policy.fair === true)) continue
-    const { keys } = await backend.ask('key.list', { queue, keys: null, limit: LIMITS.listLimit, cursor: null })
-    blockedJobs.set(
-      queue,
-      keys.reduce((sum, key) => sum + (key.blockedBy === null ? 0 : key.waiting), 0),
-    )
+    const query = { queue, keys: null, limit: LIMITS.listLimit, cursor: null, withDemand: true } as const
+    pages.set(queue, await backend.ask('key.list', query))
   }
-  return blockedJobs
+  return { policies, pages }
 }
 
 /** Each type is expected in the queue of its definition. A queue that no definition names can receive any type. */

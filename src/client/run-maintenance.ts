@@ -16,9 +16,15 @@ const TIME_LIMIT_MS = 5_000
 /** A count reads its whole surplus before it deletes any job, so a run lowers the count in growing steps. */
 const FIRST_STEP_JOBS = 5_000
 
-interface Run {
-  readonly published: Publisher
-  whenIdle(): Promise<boolean>
+/** Settles like `work`, or resolves with undefined once `signal` is aborted. */
+function untilAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T | undefined> {
+  if (signal === undefined) return work
+  return new Promise((resolve, reject) => {
+    const onAbort = (): void => resolve(undefined)
+    if (signal.aborted) onAbort()
+    signal.addEventListener('abort', onAbort)
+    work.finally(() => signal.removeEventListener('abort', onAbort)).then(resolve, reject)
+  })
 }
 
 export class RunMaintenance {
@@ -27,33 +33,45 @@ export class RunMaintenance {
 
   constructor(private readonly context: StoreOperationsContext & Pick<Engine, 'timers'>) {}
 
-  /** Resolves like `run.whenIdle`. A failed maintenance is only logged, because the next run continues the work. */
-  async accompany(run: Run): Promise<boolean> {
+  /**
+   * Resolves like `idle`, or with false if `signal` is aborted first. A failed maintenance is only logged, because the
+   * next run continues the work.
+   */
+  async accompany(published: Publisher, idle: Promise<boolean>, signal?: AbortSignal): Promise<boolean> {
     const { clock, timers, warn } = this.context
     const onError = ({ code }: HoldfastError): void => {
       if (code !== 'CLOSED') warn({ code }, 'could not apply retention; the next run will try again')
     }
+    const isActive = (): boolean => signal?.aborted !== true
     let endsAt = Number.POSITIVE_INFINITY
     let work: Promise<void> | undefined
     const start = (): Promise<void> => {
-      work ??= this.#maintain(run.published.queues, () => clock.monotonic() < endsAt).catch(onError)
+      work ??= this.#maintain(published.queues, () => isActive() && clock.monotonic() < endsAt).catch(onError)
       return work
     }
+    const sweep = (): Promise<void> => sweepBriefly(this.context, published, isActive).catch(onError)
+    // Under a backlog, every run may be aborted, so a run with a signal cannot leave its maintenance for the end.
+    let sweeping = signal && sweep()
+    if (signal !== undefined) void start()
     // A longer run adds more jobs, so it maintains beside them and gets more time to delete as many.
     const timer = timers.set(() => void start(), TIME_LIMIT_MS, true)
-    const isIdle = await run.whenIdle().finally(() => {
+    const isIdle = await untilAborted(idle, signal).finally(() => {
       timers.clear(timer)
       endsAt = clock.monotonic() + TIME_LIMIT_MS
     })
-    if (!isIdle) return false
-    await sweepBriefly(this.context, run.published).catch(onError)
-    endsAt = clock.monotonic() + TIME_LIMIT_MS
-    if (!(await succeedsWithin(start(), TIME_LIMIT_MS, timers)))
-      warn(
-        { code: 'MAINTENANCE_UNFINISHED' },
-        'the maintenance of this run did not finish in time. If this repeats, call hf.maintain() after a run',
-      )
-    return true
+    if (isIdle) {
+      sweeping = sweeping?.then(sweep) ?? sweep()
+      await untilAborted(sweeping, signal)
+      endsAt = clock.monotonic() + TIME_LIMIT_MS
+      if (!(await succeedsWithin(untilAborted(start(), signal), TIME_LIMIT_MS, timers)))
+        warn(
+          { code: 'MAINTENANCE_UNFINISHED' },
+          'the maintenance of this run did not finish in time. If this repeats, call hf.maintain() after a run',
+        )
+    }
+    // A call in flight may hold locks, and the platform may freeze the process after the run.
+    if (!isActive()) await succeedsWithin(Promise.all([work, sweeping]), DEFAULTS.stopSilenceMs, timers)
+    return isIdle === true
   }
 
   async #maintain(queues: readonly string[], hasTime: () => boolean): Promise<void> {
@@ -90,7 +108,7 @@ export class RunMaintenance {
     return [...steps, counts]
   }
 
-  /** True if a permanent worker would have maintained the store since one of the oldest jobs finished. */
+  /** True if a permanent worker would have maintained the store since a job finished or lost its lease. */
   async #isOverdue(queues: readonly string[], hasTime: () => boolean): Promise<boolean> {
     const { backend, retention } = this.context
     // Such jobs leave no finish time, but their receipts, events and pinned parents still need maintenance.
@@ -101,6 +119,9 @@ export class RunMaintenance {
         const { jobs, nowMs } = await backend.ask('queue.finished', { queue, state, after: null })
         if (jobs.some(({ finishedAt }) => nowMs - finishOrder(finishedAt, nowMs) > DEFAULTS.maintainMs)) return true
       }
-    return false
+    if (queues.length === 0 || !hasTime()) return false
+    // A crash can leave a job in a queue without finished jobs. With no decisions, this call only reads.
+    const { expired } = await backend.ask('lease.reap', { decisions: [], limit: 1, skipLocked: true })
+    return expired.length > 0
   }
 }

@@ -7,14 +7,17 @@ import { repairClock } from '../actors/maintenance/clock-repair.ts'
 import { type MaintainResult, maintainStore, reapExpired } from '../actors/maintenance/reaper.ts'
 import { sweepAllTypes } from '../actors/maintenance/type-retention.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
-import type { RetentionCounts, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
+import type { Reply, RetentionCounts, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
 import { DEFAULTS, parseFlag, parseQueueName, refuseUnknown } from '../core/options/config.ts'
 import type { Unset } from '../core/options/unset.ts'
+import { replayedField, sumReplayed } from '../core/replayed.ts'
 import { bySeverity, type Finding, finding } from '../findings/finding.ts'
+import { FleetWatch } from '../findings/fleet-watch.ts'
+import { withLimitFindings } from '../findings/named-limits.ts'
 import { clockSkewFindings, INSPECTION_MS, readStoreFindings } from '../findings/store.ts'
 import type { Engine } from '../worker/engine.ts'
 import { DEADLINE_PASSED, UNKNOWN_TYPE, type UnattendedEvents } from '../worker/unattended-events.ts'
@@ -30,6 +33,8 @@ export interface QueueStats extends StoredQueueStats, LaneAlias {}
 export interface Stats {
   /** Number of jobs in each state. */
   readonly counts: Readonly<Record<JobState, number>>
+  /** How many of the dead letters in `counts` were replayed. The others are open. Absent if none was replayed. */
+  readonly replayed?: number
   /** Number of stored jobs in all states. */
   readonly total: number
   /** Jobs that could run now: queued jobs, plus delayed jobs and retries that are due. */
@@ -51,8 +56,8 @@ export interface Health {
   /** One sentence per problem. Empty if `ok` is true. */
   readonly problems: readonly string[]
   /**
-   * Problems that need a person but do not affect `ok`, such as a full or read-only store, most severe first. Empty if
-   * the store did not respond.
+   * Problems that need a person but do not affect `ok`, such as a full store or a problem of another worker, most
+   * severe first. Empty if the store did not respond.
    */
   readonly warnings: readonly Finding[]
   /** Whether this client's workers can claim jobs. */
@@ -123,7 +128,9 @@ export interface StoreOperationsContext
   extends Pick<
     Engine,
     | 'backend'
+    | 'limits'
     | 'clock'
+    | 'timers'
     | 'random'
     | 'warn'
     | 'retention'
@@ -159,12 +166,13 @@ export interface Maintained extends MaintainResult {
 export function storeCalls(context: StoreOperationsContext & ReencryptContext) {
   const queues = async (): Promise<readonly QueueStats[]> =>
     (await context.backend.ask('queue.stats', { queues: null })).queues.map(withLane)
+  const fleet = new FleetWatch(context)
   return {
     stats: (queue?: string) => stats(context, queue),
     queues,
     lanes: queues,
     workers: () => listWorkers(context.backend),
-    health: (options?: HealthOptions) => health(context, options),
+    health: (options?: HealthOptions) => health(context, fleet, options),
     maintain: () => maintain(context),
     reencrypt: async (keyId: string, options?: ReencryptOptions) =>
       (await import('./codec/reencrypt.ts')).reencrypt(context, keyId, options),
@@ -181,6 +189,7 @@ async function stats(context: StoreOperationsContext, queue?: string): Promise<S
   const byQueue = reply.queues.map(withLane)
   return {
     counts,
+    ...replayedField(sumReplayed(reply.queues)),
     total: JOB_STATES.reduce((sum, state) => sum + counts[state], 0),
     ready: reply.queues.reduce((sum, each) => sum + dueCount(each), counts.queued),
     oldestReadyMs: ages.length === 0 ? null : Math.max(...ages),
@@ -232,6 +241,7 @@ export async function maintainJobs(
     leaseMs: DEFAULTS.leaseMs,
     beforeExpiry: (leases) => lateHooks.beforeExpiry(leases),
     onReaped: (each) => unattended.reaped(each),
+    onLimitsDue: (ids) => context.limits.waker.catchUp(ids),
     onDependenciesDue: () => dependencyResolver.processDue(),
   })
   const hookTasks: Promise<void>[] = []
@@ -256,10 +266,15 @@ export async function maintainJobs(
 }
 
 /** Resolves within about 2 s and reports problems in the result. Rejects only with INVALID_ARGUMENT. */
-async function health(context: StoreOperationsContext, options: HealthOptions = {}): Promise<Health> {
+async function health(
+  context: StoreOperationsContext,
+  fleet: FleetWatch,
+  options: HealthOptions = {},
+): Promise<Health> {
   refuseUnknown(options, HEALTH_OPTIONS, 'options')
-  const store = await storeHealth(context, parseFlag(options.rights, 'rights'))
-  const warnings = await readWarnings(context, store)
+  const rights = parseFlag(options.rights, 'rights')
+  const store = await storeHealth(context, () => context.backend.ask('store.health', rights ? { rights } : {}))
+  const warnings = await readWarnings(context, fleet, store)
   const claiming = claimingHealth(context)
   const problems = claiming.each.flatMap((worker) =>
     worker.problems.map((problem) => `worker ${worker.workerId}: ${problem}`),
@@ -274,13 +289,20 @@ async function health(context: StoreOperationsContext, options: HealthOptions = 
 
 /** Uses a second call, so that a slow or failed inspection cannot fail a readiness probe. */
 async function readWarnings(
-  { backend }: StoreOperationsContext,
+  { backend, clock, timers, workers }: StoreOperationsContext,
+  fleet: FleetWatch,
   { latencyMs, clockAheadMs }: Health['store'],
 ): Promise<readonly Finding[]> {
   if (latencyMs === null || clockAheadMs === null) return []
-  const findings = await readStoreFindings(backend, Math.min(INSPECTION_MS, DEFAULTS.healthDeadlineMs - latencyMs))
+  const timeLimitMs = Math.min(INSPECTION_MS, DEFAULTS.healthDeadlineMs - latencyMs)
+  const localIds = workers().map((worker) => worker.health().workerId)
+  const [findings, aboutWorkers] = await Promise.all([
+    withLimitFindings(readStoreFindings(backend, timeLimitMs), { backend, clock, timers }, timeLimitMs),
+    fleet.findings(localIds, timeLimitMs),
+  ])
   const aboutBlobs = (backend.blobs?.problems() ?? []).map((text) => finding('blob_error', 'bad', text))
-  return [...findings, ...aboutBlobs, ...clockSkewFindings(clockAheadMs, latencyMs)].sort(bySeverity)
+  const own = [...findings, ...aboutBlobs, ...clockSkewFindings(clockAheadMs, latencyMs)]
+  return [...own, ...aboutWorkers.filter(({ kind }) => !own.some((each) => each.kind === kind))].sort(bySeverity)
 }
 
 function claimingHealth(context: StoreOperationsContext): Health['claiming'] {
@@ -289,7 +311,7 @@ function claimingHealth(context: StoreOperationsContext): Health['claiming'] {
   const workerHealths = workers.map((worker) => worker.health())
   const fatal = workers.find((worker) => worker.fatal !== null)?.fatal ?? null
   // The worker does not see a failure while its claim is being retried, but a health check must report it.
-  const isFailing = workers.length > 0 && claims.failuresInARow > 0
+  const isFailing = workerHealths.some(({ isPaused }) => !isPaused) && claims.failuresInARow > 0
   return {
     ok: !isFailing && workerHealths.every((worker) => worker.ok),
     workers: workers.filter((worker) => worker.fatal === null).length,
@@ -301,12 +323,15 @@ function claimingHealth(context: StoreOperationsContext): Health['claiming'] {
   }
 }
 
-async function storeHealth(context: StoreOperationsContext, rights: boolean): Promise<Health['store']> {
+export async function storeHealth(
+  context: Pick<Engine, 'backend' | 'clock'>,
+  read: () => Promise<Reply<'store.health'>>,
+): Promise<Health['store']> {
   const { backend, clock } = context
   const { name } = backend.backend
   const startedAt = clock.monotonic()
   try {
-    const { details, nowMs } = await backend.ask('store.health', rights ? { rights } : {})
+    const { details, nowMs } = await read()
     const latencyMs = clock.monotonic() - startedAt
     // The store read its clock during the round trip. `+ 0` turns -0, which JSON cannot represent, into 0.
     const clockAheadMs = Math.round(nowMs - clock.now() + latencyMs / 2) + 0

@@ -21,11 +21,15 @@ export interface Started {
 }
 
 /** `isOneShot` is true for the short-lived worker of `runUntilEmpty`. */
-export type StartWorker = (options: AnyWorkerOptions, isOneShot: boolean) => Promise<Started>
+export type StartWorker = (
+  options: AnyWorkerOptions,
+  isOneShot: boolean,
+  onCreated?: (runtime: Runtime) => void,
+) => Promise<Started>
 
 export const workerStarter =
   ({ engine, topics, runtimes, isClosing }: StarterContext): StartWorker =>
-  async (options, isOneShot) => {
+  async (options, isOneShot, onCreated) => {
     const code = requireWorkerCode() ?? (await importWorkerCode())
     if (isClosing()) throw closedError()
     const settings = toSettings(options, engine.random, { topics: topics.named, isOneShot })
@@ -38,6 +42,7 @@ export const workerStarter =
       }
     const runtime = new code.Runtime(engine, settings)
     runtimes.add(runtime)
+    onCreated?.(runtime)
     try {
       await runtime.start()
     } catch (error) {

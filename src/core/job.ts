@@ -315,6 +315,11 @@ export interface JobRecord extends LaneAlias {
   readonly queue: string
   /** The current state. */
   readonly state: JobState
+  /**
+   * Set on a dead letter that was replayed or resumed, alone or with its caller. It stays set whatever happens to the
+   * replay. A dead letter without this field is open.
+   */
+  readonly replayed?: true
   /** What the job waits for. Set only if its state is `scheduled` or `waiting`. */
   readonly waitingFor?: readonly JobWait[]
   /** The label from the job definition or the enqueue options. Absent if the job has none. */

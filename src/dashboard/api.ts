@@ -74,6 +74,7 @@ export interface Finding extends SharedFinding {
 /** A suggested action. `open` links to a dashboard path, such as `/queues/mail`. */
 export type FindingAction =
   | { readonly kind: 'resume'; readonly queue: string }
+  | { readonly kind: 'resume_limit'; readonly limit: string }
   | { readonly kind: 'open'; readonly label: string; readonly to: string }
 
 export type Counts = Readonly<Record<JobState, Count>>
@@ -93,6 +94,8 @@ export interface Overview extends ApiResponse {
   readonly lookedAt: number
   /** The findings, most severe first. */
   readonly verdicts: readonly Finding[]
+  /** The checks that are still running, so `verdicts` may be incomplete. Absent if there are none. */
+  readonly pendingChecks?: readonly string[]
   readonly counts: Counts
   readonly ready: number
   readonly slots: { readonly used: number; readonly all: number }
@@ -144,13 +147,18 @@ export interface QueueRow {
   readonly lastHour: readonly (number | null)[]
 }
 
+export interface LimitRow extends LimitUsage {
+  /** True if `key` is hidden. Absent otherwise. */
+  readonly isRedacted?: boolean
+}
+
 /** `GET queues` */
-export interface Queues extends ApiResponse {
+export interface Queues extends ApiResponse, Pick<Overview, 'pendingChecks'> {
   /** The busiest keys of named limits. Absent if none is in use, or if the user may not view all queues. */
-  readonly limits?: readonly LimitUsage[]
+  readonly limits?: readonly LimitRow[]
   /** Queues that need attention come first. */
   readonly queues: readonly QueueRow[]
-  /** The overview's findings about queues and topics. */
+  /** The overview's findings about queues, topics, workers and named limits. */
   readonly verdicts: readonly Finding[]
 }
 

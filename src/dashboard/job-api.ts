@@ -5,6 +5,7 @@ import type { BulkError } from '../definitions/bulk.ts'
 import type { AfterHook } from '../definitions/job-requests.ts'
 import type { StepRecord } from '../definitions/step.ts'
 import type { Explanation } from '../explain/explain.ts'
+import type { ListedLimitWait } from '../explain/listed-limit-waits.ts'
 import type { Cause } from './causes.ts'
 
 export interface ApiResponse {
@@ -19,6 +20,8 @@ export interface EnqueuedJob extends ApiResponse {
 
 /** A job count. `isMore` means that counting stopped at `count`. */
 export interface Count {
+  /** In a count of dead letters: how many of them were replayed. Absent if none was. */
+  readonly replayed?: number
   readonly count: number
   readonly isMore: boolean
 }
@@ -42,11 +45,14 @@ export type JobRow = Pick<
   | 'replayOf'
   | 'label'
   | 'waitingFor'
+  | 'replayed'
 > & {
   /** The job's distinct keys, shortened. Absent if it has none. */
   readonly keys?: readonly string[]
   /** The first entries of the metadata, as shortened `name=value` texts. Absent if there are none. */
   readonly meta?: readonly string[]
+  /** The named limit that the job waits for. Set only by `GET jobs`. */
+  readonly limit?: ListedLimitWait
   /** The message type, if the job belongs to an entity. */
   readonly message?: string
   /** The last error, on one line. */
@@ -57,13 +63,14 @@ export type JobRow = Pick<
 
 /**
  * A job filter. Its query parameters are `state` (comma-separated), `queue`, `partition`, `type`, `key`, `sequence`,
- * `cause`, `worker`, `waitingFor`, `text`, `meta.NAME`, `since` and `until`.
+ * `cause`, `worker`, `waitingFor`, `replayed`, `text`, `meta.NAME`, `since` and `until`.
  * `text` searches the ID, type, label, keys, metadata, awaited signals and error.
  * `since` and `until` bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
  */
 export interface JobFilter {
   readonly states?: readonly JobState[]
   readonly waitingFor?: WaitKind
+  readonly replayed?: boolean
   readonly queue?: string
   readonly partition?: number
   readonly type?: string
@@ -225,6 +232,8 @@ export interface CauseInfo extends Cause {
   readonly role?: 'caller' | 'sub-job' | 'hook'
   readonly types: readonly string[]
   readonly count: number
+  /** How many of `count` were replayed. Absent if none was. */
+  readonly replayed?: number
   readonly firstAt: number
   readonly lastAt: number
   /** True if this cause first appeared in the last 24 hours and at least one other cause is older. */

@@ -1,4 +1,4 @@
-/** The interface of the engine behind `replayMany()`, `cancelMany()` and the dashboard's bulk operations. */
+/** The interface of the engine behind the client's bulk calls and the dashboard's bulk operations. */
 import type { JobId, JobRecord, JobState } from '../core/job.ts'
 import type { BulkAction, BulkFilter, BulkResult } from './bulk.ts'
 import type { AfterHook } from './job-requests.ts'
@@ -20,6 +20,8 @@ export interface BulkTask {
   readonly resume?: boolean
   readonly afterHook?: AfterHook | undefined
   readonly reuseKeys?: boolean | undefined
+  /** Makes `retry` skip the jobs that sleep or wait, and timers. */
+  readonly keepsWaits?: boolean
   readonly dryRun?: boolean
 }
 

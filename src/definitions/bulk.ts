@@ -26,7 +26,7 @@ export interface BulkError {
 export interface BulkResult {
   /** The number of jobs that matched when the call started. */
   readonly total: number
-  /** The number of jobs that were replayed or cancelled. */
+  /** The number of jobs that were replayed, cancelled or made ready. */
   readonly done: number
   /** Jobs that needed no change, such as those that were already replayed, and sub-jobs of a replayed caller. */
   readonly skipped: number
@@ -38,7 +38,7 @@ export interface BulkResult {
   readonly repeatedSteps?: number
 }
 
-/** The options of `cancelMany()`, which `replayMany()` has too. */
+/** The options of `cancelMany()` and `retryNowMany()`, which `replayMany()` has too. */
 export interface BulkOptions {
   /** Only counts the jobs, and changes nothing. Default false. */
   readonly dryRun?: boolean | Unset

@@ -67,6 +67,8 @@ export interface ListOptions {
   readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed' | Unset
   /** Only jobs that wait for this kind of event. It scans the `scheduled` or `waiting` jobs, so consider `within`. */
   readonly waitingFor?: WaitKind | Unset
+  /** Only the dead letters that were replayed (`true`) or are open (`false`). It scans them, so consider `within`. */
+  readonly replayed?: boolean | Unset
   /** Only jobs whose label contains this text, ignoring case. It scans the jobs, so consider `within`. */
   readonly label?: string | Unset
   /** Only jobs of this type. Default: all types. */

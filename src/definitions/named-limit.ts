@@ -38,8 +38,11 @@ export interface LimitDefinition {
 export interface TakeOptions {
   /** The number of units, rounded up. It must be positive, and must fit every window. Default 1. */
   readonly cost?: number | Unset
-  /** Each key, such as a tenant, has the whole quota to itself. At most 256 bytes. Default: one shared quota. */
-  readonly key?: string | Unset
+  /**
+   * Each key, such as a tenant, has the whole quota to itself. It is a string of at most 256 bytes or an integer, and
+   * `42` is the same key as `'42'`. Default: one shared quota.
+   */
+  readonly key?: string | number | bigint | Unset
 }
 
 /** One of several limits that are taken together. */
@@ -97,7 +100,16 @@ export function parseLimitTarget(limit: LimitDefinition, key: unknown): LimitTar
     limit.name,
     limit.windows.map((window) => ({ limit: window?.limit, per: window?.perMs })),
   )
-  return { id: `${name}:${key === undefined ? '' : parseShortText(key, 'key', KEY_BYTES_MAX)}`, windows }
+  return { id: `${name}:${key === undefined ? '' : parseLimitKey(key)}`, windows }
+}
+
+export function parseLimitKey(key: unknown): string {
+  if (typeof key === 'string' || typeof key === 'bigint' || Number.isSafeInteger(key))
+    return parseShortText(String(key), 'key', KEY_BYTES_MAX)
+  throw invalidArgument(
+    'key',
+    `expected a string of at most ${KEY_BYTES_MAX} bytes or a safe integer; got ${show(key)}`,
+  )
 }
 
 export function splitLimitId(id: string): { readonly name: string; readonly key: string | null } {

@@ -7,9 +7,18 @@ import type { KeyUsage, LockHolder, Pause, QueuePolicy } from '../backends/proto
 import type { JobId, JobRecord, JobRelative, JobState } from '../core/job.ts'
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { mayRun } from '../core/worker-handlers.ts'
+import { describeProblem, type WorkerProblem } from '../core/worker-problem.ts'
 import { slotsFor } from '../core/worker-usage.ts'
 import type { Finding } from '../findings/finding.ts'
-import { describeBlobError, describeLoading, isAcceptingJobs, serves, workersServing } from '../findings/rules.ts'
+import {
+  describeBlobError,
+  describeLoading,
+  describePaused,
+  isAcceptingJobs,
+  pausedWorkers,
+  serves,
+  workersServing,
+} from '../findings/rules.ts'
 import type { ListedWorker } from '../worker/worker-list.ts'
 import { findShortages, type WorkerShortage } from './capacity-status.ts'
 import type { HookStatus } from './hook-status.ts'
@@ -66,6 +75,8 @@ export interface ExplainContext {
   readonly replaced?: JobRelative
   /** The replay of a dead letter, if one is known. */
   readonly replayedAs?: JobRelative
+  /** Also set if the replay was deleted, or if the job was replayed with its caller. */
+  readonly isReplayed?: boolean
   readonly hookJob?: HookStatus
   /** Absent if the job is not a sub-job. */
   readonly caller?: CallerStatus
@@ -142,6 +153,13 @@ export type Blocker = Described &
     | { readonly kind: 'missing_key'; readonly workerIds: readonly string[] }
     /** A worker cannot upload or load the blobs of some jobs of this type. `error` is its latest error message. */
     | { readonly kind: 'blob_error'; readonly workerId: string; readonly error: string }
+    /** `workers` of the workers that could run the job report such a problem, and `workerId` is one of them. */
+    | {
+        readonly kind: 'worker_problem'
+        readonly workerId: string
+        readonly workers: number
+        readonly problem: WorkerProblem
+      }
     /** A debounced or unique job waits for the previous job with its key. `state` is that job's, or null if unknown. */
     | { readonly kind: 'follow_up'; readonly jobId: JobId; readonly key: string; readonly state: JobState | null }
     | { readonly kind: 'deadline_passed'; readonly at: number }
@@ -222,7 +240,9 @@ function stateBlockers(job: JobRecord, context: ExplainContext): readonly Blocke
         ...waitBlockers(job, context),
         ...deadlinePassed(job, context),
         ...queueBlockers(job, context),
+        ...overdueBlockers(job, context),
         ...headBlockers(context),
+        ...problemBlockers(job, context),
       ]
     case 'queued':
       return [
@@ -235,10 +255,11 @@ function stateBlockers(job: JobRecord, context: ExplainContext): readonly Blocke
         // Limits and slots do not matter until the job is the head of its partition.
         ...(context.head === undefined ? limitBlockers(job, context.limits) : []),
         ...keyRateBlockers(job, context),
+        ...problemBlockers(job, context),
         ...(context.head === undefined ? backlogBlockers(job, context) : []),
       ]
     case 'running':
-      return [...ownerBlockers(job, context), ...blobBlockers(job, context)]
+      return [...ownerBlockers(job, context), ...blobBlockers(job, context), ...problemBlockers(job, context)]
     case 'completed':
     case 'cancelled':
     case 'dlq':
@@ -246,6 +267,12 @@ function stateBlockers(job: JobRecord, context: ExplainContext): readonly Blocke
     default:
       return job.state satisfies never
   }
+}
+
+/** Only a claim makes a due job `queued`, and full workers send none. The job waits for the same reasons meanwhile. */
+function overdueBlockers(job: JobRecord, context: ExplainContext): readonly Blocker[] {
+  if (job.runAt > context.nowMs || context.head !== undefined) return []
+  return [...limitBlockers(job, context.limits), ...keyRateBlockers(job, context), ...backlogBlockers(job, context)]
 }
 
 /** A call of sub-jobs has no due time. */
@@ -266,8 +293,12 @@ function subJobLimitBlocker({ caller }: ExplainContext): Blocker | null {
   return { kind: 'sub_job_limit', jobId, concurrency, text }
 }
 
-function notDue({ state, runAt }: JobRecord, { nowMs, steps }: ExplainContext): Blocker {
-  const inMs = Math.max(0, runAt - nowMs)
+function notDue({ state, runAt }: JobRecord, { nowMs, steps, limit }: ExplainContext): Blocker {
+  // The run time of a limit's waiter only says when it asks again if nothing wakes it.
+  const at = limit?.estimatedStartAt ?? runAt
+  const inMs = Math.max(0, at - nowMs)
+  if (limit !== undefined)
+    return { kind: 'not_due', at, inMs, text: `it is waiting for the limit ${quote(limit.name)}` }
   const signals = state === 'scheduled' && steps !== undefined ? awaitedSignals(steps) : []
   if (signals.length > 0) {
     const when = inMs === 0 ? 'at the next worker poll' : `in ${formatDuration(inMs)}`
@@ -308,6 +339,27 @@ function blobBlockers(job: JobRecord, { workers }: ExplainContext): readonly Blo
   return []
 }
 
+function problemBlockers(job: JobRecord, { workers, nowMs }: ExplainContext): readonly Blocker[] {
+  const isRunning = job.state === 'running'
+  const isDue = !isRunning && job.runAt <= nowMs
+  const affectsJob = ({ kind, type = job.type }: WorkerProblem, worker: ListedWorker): boolean => {
+    const hasOwnBlocker =
+      kind === 'blob_error' || kind === 'missing_key' || (kind === 'unhealthy' && worker.isWaitingForJobs)
+    return type === job.type && !hasOwnBlocker && (isDue || (kind === 'store_full' && job.leaseEpoch !== null))
+  }
+  const reports = workersServing(job.queue, workers ?? [])
+    .filter((worker) => (isRunning ? worker.id === job.workerId : mayRun(worker, job)))
+    .flatMap((worker) => {
+      const problem = worker.problems?.find((each) => affectsJob(each, worker))
+      return problem === undefined ? [] : { workerId: worker.id, problem }
+    })
+  const first = reports.find(({ problem }) => problem.type !== undefined) ?? reports[0]
+  if (first === undefined) return []
+  const count = reports.filter(({ problem }) => problem.kind === first.problem.kind).length
+  const text = `${first.workerId} ${describeProblem(first.problem)}`
+  return [{ kind: 'worker_problem', ...first, workers: count, text }]
+}
+
 function pauseBlocker(queue: string, { pause, nowMs }: ExplainContext): Blocker {
   if (pause === undefined) return { kind: 'paused', queue, lane: queue, text: `queue ${queue} is paused` }
   return { kind: 'paused', queue, lane: queue, ...pause, text: `queue ${queue} ${describePause(pause, nowMs)}` }
@@ -340,6 +392,8 @@ function queueBlockers({ queue, type }: JobRecord, context: ExplainContext): rea
   const serving = workersServing(queue, workers)
   const [missing] = serving.length === 0 ? [noWorker(queue, type, workers)] : handlerBlockers(queue, type, serving)
   if (missing === undefined) return paused
+  const resumable = pausedWorkers(workers).filter((worker) => mayRun(worker, { queue, type }))
+  if (resumable.length > 0) return [...paused, { ...missing, text: describePaused(resumable) }]
   const loading = workers.find((worker) => worker.isLoading && mayRun(worker, { queue, type }))
   return [...paused, { ...missing, ...(loading && { loadingWorkerId: loading.id, text: describeLoading(loading) }) }]
 }
@@ -350,7 +404,7 @@ function noWorker(queue: string, type: string, workers: readonly ListedWorker[])
   const lastSeen =
     lastWorker === undefined
       ? ''
-      : `; ${lastWorker.id} ${lastWorker.isAlive ? 'is stopping' : `sent its last heartbeat ${formatDuration(lastWorker.lastBeatMs)} ago`}`
+      : `; ${lastWorker.id} ${lastWorker.isAlive ? `is ${lastWorker.isPaused ? 'paused' : 'stopping'}` : `sent its last heartbeat ${formatDuration(lastWorker.lastBeatMs)} ago`}`
   const elsewhere =
     capable === undefined ? '' : `; ${capable.id} has a handler for ${type}, but serves ${listNames(capable.queues)}`
   const text = `no live worker serves queue ${queue}${lastSeen}${elsewhere}`

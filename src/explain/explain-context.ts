@@ -1,16 +1,18 @@
 /**
  * Reads the data that an explanation needs besides the job. If the store cannot answer one of these reads, the
- * explanation omits that detail and does not fail.
+ * explanation omits that detail and has a warning.
  */
 
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import type { KeyUsage, QueuePolicy, StoredJob, Topic } from '../backends/protocol/index.ts'
+import { newestReplayId, readReplays } from '../actors/kernel/replay-reads.ts'
+import type { KeyUsage, QueuePolicy, Reply, StoredJob, Topic } from '../backends/protocol/index.ts'
 import { NO_LIMITS } from '../backends/shared/limits.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRecord, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
-import { sharedReplayId } from '../core/replay-id.ts'
 import { isTrigger } from '../core/trigger.ts'
-import type { Finding } from '../findings/finding.ts'
+import { isStalled } from '../findings/backlog-progress.ts'
+import { type Finding, notChecked } from '../findings/finding.ts'
+import { GRACE_MS, unexplainedWait } from '../findings/rules.ts'
 import { isUnchecked, readStoreFindings } from '../findings/store.ts'
 import { partitionsBefore } from '../partitions/partition.ts'
 import { countInterruptions } from '../steps/interruptions.ts'
@@ -30,25 +32,89 @@ const QUEUE_POSITION_MAX = 1_000
 const RUNNING_MAX = 500
 /** How many levels of sub-jobs are followed to find what blocks a caller. */
 const SUB_JOB_LEVELS = 3
+const CLAIMABLE: readonly JobRecord['state'][] = ['queued', 'scheduled', 'retry_wait']
 
 export interface ExplainReader {
   readonly backend: BackendActor
   readonly toRecord: (job: StoredJob) => JobRecord
 }
 
+/** Resolves to null if the read fails. */
+type OrNull = <T>(work: Promise<T>) => Promise<T | null>
+
+interface TolerantReader extends ExplainReader {
+  readonly orNull: OrNull
+}
+
 export async function readExplainContext(
   job: StoredJob,
   attempts: readonly AttemptRecord[],
   reader: ExplainReader,
+): Promise<ExplainContext> {
+  const errors: unknown[] = []
+  const orNull: OrNull = (work) =>
+    work.catch((error: unknown) => {
+      errors.push(error)
+      return null
+    })
+  const context = await readContext(job, attempts, { ...reader, orNull })
+  const warnings = [...(context.warnings ?? [])]
+  if (errors.length === 0 && warnings.length === 0 && CLAIMABLE.includes(job.state))
+    warnings.push(...((await orNull(readUnexplainedWait(reader.toRecord(job), context, reader.backend))) ?? []))
+  if (errors.length > 0 && !warnings.some(isUnchecked)) warnings.push(notChecked('every detail of the job', errors[0]))
+  return warnings.length === 0 ? context : { ...context, warnings }
+}
+
+/** The jobs ahead explain a wait only while they move. */
+async function readUnexplainedWait(
+  job: JobRecord,
+  context: ExplainContext,
+  backend: BackendActor,
+): Promise<readonly Finding[]> {
+  const { nowMs, ahead } = context
+  const workers = context.workers ?? []
+  const findings = unexplainedWait(job, workers, nowMs)
+  if (findings.length === 0 || blockersOf(job, context).some(({ kind }) => kind !== 'behind' && kind !== 'not_due'))
+    return []
+  if (ahead?.count === 0) return findings
+  const [{ buckets: minutes }, skipped] = await Promise.all([
+    backend.ask('store.series', { everyMs: 60_000, since: nowMs - GRACE_MS - 60_000 }),
+    backend.ask('queue.skipped', { queues: [job.queue] }),
+  ])
+  const isBehind = ahead !== null && skipped.types.every(({ type }) => type !== job.type)
+  return (await isStalled(job, { nowMs, workers, minutes, isLimited: false, isBehind }, backend)) ? findings : []
+}
+
+type ReadyJob = Pick<StoredJob, 'id' | 'queue' | 'concurrencyKey' | 'partition' | 'state'>
+
+/** Reads only the limits and the jobs that can hold back a ready job. Rejects if a read fails. */
+export async function readReadyContext(
+  job: ReadyJob,
+  backend: BackendActor,
+  policies: Reply<'queue.policy'>,
+): Promise<Omit<ExplainContext, 'nowMs' | 'workers'>> {
+  const [policy, ahead, head] = await Promise.all([
+    readPolicy(job, backend, (work) => work, policies),
+    readQueuePosition(job, backend),
+    job.partition === null ? null : readBlockingHead(job, job.partition, backend),
+  ])
+  return { ...policy, ahead, ...(head !== null && { head }) }
+}
+
+async function readContext(
+  job: StoredJob,
+  attempts: readonly AttemptRecord[],
+  reader: TolerantReader,
   levels = SUB_JOB_LEVELS,
 ): Promise<ExplainContext> {
-  const { backend } = reader
+  const { backend, orNull } = reader
   const readState = async (id: JobId) => (await orNull(readStates([id], backend)))?.[0]
-  const { nowMs } = await backend.ask('store.health', {})
+  const { nowMs } = await backend.readHealth()
   const { children } = job
   const blockingParents = job.blockingParents?.filter((id) => !isTrigger(id)) ?? []
   const parents = blockingParents.length === 0 ? null : await orNull(readStates(blockingParents, backend))
-  const replay = job.state === 'dlq' ? await readState(sharedReplayId(job)) : undefined
+  const replays = await orNull(readReplays([job], backend))
+  const replay = job.state === 'dlq' ? await readState(newestReplayId(job, replays)) : undefined
   const previous = job.followUpOf === undefined ? undefined : await readState(job.followUpOf)
   const replaced = await orNull(readReplaced(job, backend))
   const hookJob = await orNull(readHookStatus(job, backend))
@@ -59,6 +125,7 @@ export async function readExplainContext(
     ...(hookJob !== null && { hookJob }),
     ...(previous?.state != null && { previousState: previous.state }),
     ...(replaced !== null && { replaced }),
+    ...(replays?.has(job.id) === true && { isReplayed: true }),
     ...(replay?.state != null && { replayedAs: replay }),
     ...(parents !== null && { parents }),
     hasParents: originOf(job.metadata)?.parents !== undefined,
@@ -66,10 +133,10 @@ export async function readExplainContext(
   }
   const baseContext = { nowMs, workers: null, isPaused: null, ahead: null, limits: null, ...relatives }
   if (isTerminal(job.state))
-    return { ...baseContext, ...(await readStepStatus(job, backend, { running: [], attempts })) }
+    return { ...baseContext, ...(await orNull(readStepStatus(job, backend, { running: [], attempts }))) }
   const [workerList, policy, position, head, inSequence, mismatch, warnings, locks] = await Promise.all([
     orNull(seenAndLoadingWorkers(backend)),
-    orNull(readPolicy(job, backend)),
+    orNull(readPolicy(job, backend, orNull)),
     job.state === 'queued' ? orNull(readQueuePosition(job, backend)) : null,
     job.partition === null ? null : orNull(readBlockingHead(job, job.partition, backend)),
     job.state === 'waiting' ? orNull(readSequencePosition(job, backend)) : null,
@@ -79,7 +146,7 @@ export async function readExplainContext(
   ])
   const owner = workerList?.workers.find(({ id }) => id === job.workerId)
   const running = runningSteps(job, owner, workerList?.nowMs ?? nowMs)
-  const steps = await readStepStatus(job, backend, { running, attempts })
+  const steps = await orNull(readStepStatus(job, backend, { running, attempts }))
   const invoking = job.state === 'scheduled' ? steps?.steps?.invoking : undefined
   const subJobs = invoking === undefined ? null : await orNull(readSubJobs(job, invoking, reader, levels))
   return {
@@ -104,34 +171,29 @@ async function readWarnings(job: StoredJob, backend: BackendActor): Promise<read
 }
 
 /** Follows one sub-job per level, so that the number of reads does not grow with the size of a workflow. */
-async function readSubJobs(job: StoredJob, stepNames: readonly string[], reader: ExplainReader, levels: number) {
+async function readSubJobs(job: StoredJob, stepNames: readonly string[], reader: TolerantReader, levels: number) {
   const calls = await readSubJobProgress(job, stepNames, reader.backend)
   const followedId =
     levels === 0 ? null : (calls.find(({ waiting, jobId }) => waiting > 0 && jobId !== null) ?? calls[0])?.jobId
-  const blockers = followedId == null ? null : await orNull(readBlockers(followedId, reader, levels - 1))
+  const blockers = followedId == null ? null : await reader.orNull(readBlockers(followedId, reader, levels - 1))
   return calls.map((call) => ({ ...call, blockers: (call.jobId === followedId ? blockers : null) ?? [] }))
 }
 
-async function readBlockers(id: JobId, reader: ExplainReader, levels: number): Promise<readonly Blocker[]> {
+async function readBlockers(id: JobId, reader: TolerantReader, levels: number): Promise<readonly Blocker[]> {
   const [job = null] = (await reader.backend.ask('job.get', { ids: [id] })).jobs
-  return job === null ? [] : blockersOf(reader.toRecord(job), await readExplainContext(job, [], reader, levels))
+  return job === null ? [] : blockersOf(reader.toRecord(job), await readContext(job, [], reader, levels))
 }
 
 async function readStepStatus(job: StoredJob, backend: BackendActor, runs: Runs) {
-  const reading = readHeads(job, backend).then(async (heads) => {
-    const limit = await readLimitWait(job, heads.steps, backend)
-    const steps = stepStatus(job, heads, runs)
-    return {
-      ...(steps !== null && { steps }),
-      ...(limit !== null && { limit }),
-      interruptions: countInterruptions(runs.attempts, heads.steps),
-    }
-  })
-  return await orNull(reading)
+  const heads = await readHeads(job, backend)
+  const limit = await readLimitWait(job, heads.steps, backend)
+  const steps = stepStatus(job, heads, runs)
+  return {
+    ...(steps !== null && { steps }),
+    ...(limit !== null && { limit }),
+    interruptions: countInterruptions(runs.attempts, heads.steps),
+  }
 }
-
-/** Resolves to null if the read fails. */
-const orNull = <T>(work: Promise<T>): Promise<T | null> => work.catch(() => null)
 
 async function readStates(ids: readonly JobId[], backend: BackendActor): Promise<readonly JobRelative[]> {
   const { states } = await backend.ask('job.states', { ids })
@@ -147,10 +209,16 @@ async function readReplaced({ metadata, state }: StoredJob, backend: BackendActo
 
 type PolicyContext = Pick<ExplainContext, 'isPaused' | 'pause' | 'limits' | 'key'>
 
-async function readPolicy(job: StoredJob, backend: BackendActor): Promise<PolicyContext> {
+/** `known` must include the usage of the job's queue. */
+async function readPolicy(
+  job: ReadyJob,
+  backend: BackendActor,
+  orNull: OrNull,
+  known?: Reply<'queue.policy'>,
+): Promise<PolicyContext> {
   const { queue, concurrencyKey } = job
   const [{ policies }, key] = await Promise.all([
-    backend.ask('queue.policy', { changes: [] }),
+    known ?? backend.ask('queue.policy', { changes: [] }),
     orNull(readKeyUsage(job, backend)),
   ])
   const policy: QueuePolicy = policies.find((each) => each.queue === queue) ?? { queue, paused: false, ...NO_LIMITS }
@@ -162,8 +230,8 @@ async function readPolicy(job: StoredJob, backend: BackendActor): Promise<Policy
     ...(key !== null && { key: { ...key, rate: key.override?.rate ?? ratePerKey } }),
   }
   if (maxInFlight === null && rate === null && maxPerKey === null) return { ...pauseState, limits: null }
-  const { usage } = await backend.ask('queue.policy', { changes: [], usage: [queue] })
-  const { inFlight = null, tokens = null } = usage[0] ?? {}
+  const { usage } = known ?? (await backend.ask('queue.policy', { changes: [], usage: [queue] }))
+  const { inFlight = null, tokens = null } = usage.find((each) => each.queue === queue) ?? {}
   // With an empty bucket, the next token arrives within this time.
   const throttledInMs = rate !== null && tokens !== null && tokens < 1 ? Math.ceil(rate.perMs / rate.limit) : null
   const isKeyed = maxPerKey !== null && concurrencyKey !== null
@@ -173,7 +241,7 @@ async function readPolicy(job: StoredJob, backend: BackendActor): Promise<Policy
 }
 
 /** Returns null if no key setting can block the job. Topics have no settings per key. */
-async function readKeyUsage(job: StoredJob, backend: BackendActor): Promise<KeyUsage | null> {
+async function readKeyUsage(job: ReadyJob, backend: BackendActor): Promise<KeyUsage | null> {
   const { queue, concurrencyKey, partition, state } = job
   if (concurrencyKey === null || partition !== null || state === 'running' || state === 'waiting') return null
   const { keys } = await backend.ask('key.list', { queue, keys: [concurrencyKey], limit: 1, cursor: null })
@@ -185,7 +253,7 @@ async function readKeyUsage(job: StoredJob, backend: BackendActor): Promise<KeyU
  * or, during a resize, the head of an old partition that must drain first.
  */
 async function readBlockingHead(
-  { id, queue }: StoredJob,
+  { id, queue }: ReadyJob,
   partition: number,
   backend: BackendActor,
 ): Promise<Head | null> {
@@ -226,7 +294,7 @@ async function readRunningIdsWithKey(queue: string, key: string, backend: Backen
   return jobs.filter(({ concurrencyKey }) => concurrencyKey === key).map(({ id }) => id)
 }
 
-async function readQueuePosition({ id }: StoredJob, backend: BackendActor): Promise<ExplainContext['ahead']> {
+async function readQueuePosition({ id }: ReadyJob, backend: BackendActor): Promise<ExplainContext['ahead']> {
   const { positions } = await backend.ask('job.position', { ids: [id], limit: QUEUE_POSITION_MAX })
   const count = positions[0] ?? null
   return count === null ? null : { count, max: QUEUE_POSITION_MAX }

@@ -19,6 +19,7 @@ import {
 import type { LaneAlias } from '../core/lane-aliases.ts'
 import { ADVICE as FINDING_ADVICE, type Finding } from '../findings/finding.ts'
 import { LOADING_ADVICE } from '../findings/rules.ts'
+import { adviceForProblem } from '../findings/worker-problems.ts'
 import { INTERRUPTIONS_MAX } from '../steps/interruptions.ts'
 import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
 import { describeEntityJob } from './entity-status.ts'
@@ -139,8 +140,8 @@ export interface Explanation extends LaneAlias {
   /** Why the job is not running, most important reason first. Empty if nothing is known to block it. */
   readonly blockers: readonly Blocker[]
   /**
-   * Severe problems of the store, from `health().warnings`, or `store_unchecked` if the check failed. Absent if there are
-   * none or the job has finished.
+   * Severe problems of the store, from `health().warnings`, unless the job has finished. `jobs_stalled` if the job has
+   * waited for long without a blocker, and `store_unchecked` if a read failed. Absent if there are none.
    */
   readonly warnings?: readonly Finding[]
   /** What an operator can do. Null if nothing is wrong. */
@@ -221,7 +222,8 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
     nextAction: nextActionOf(job, context),
     blockers,
     ...(context.warnings !== undefined && { warnings: context.warnings }),
-    suggestedAction: replayedAs === undefined ? stepAdvice(job, context, advice) : replayedText(replayedAs),
+    suggestedAction:
+      replayedAs === undefined && !context.isReplayed ? stepAdvice(job, context, advice) : replayedText(replayedAs),
     children: context.children ?? 0,
     events: buildTimeline(job, attempts, context),
     ...(steps !== undefined && { steps }),
@@ -239,7 +241,9 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
   }
 }
 
-function replayedText({ id, state }: JobRelative): string {
+function replayedText(replay: JobRelative | undefined): string {
+  if (replay === undefined) return 'The job or its caller was already replayed. Another replay would repeat its work.'
+  const { id, state } = replay
   if (state === 'completed') return `The job was replayed as ${id}, which completed. You can remove this dead letter.`
   return `The job was replayed as ${id}, which is ${state === 'dlq' ? 'also a dead letter' : state}. Check that job.`
 }
@@ -290,6 +294,7 @@ function adviceForBlockers(blockers: readonly Blocker[]): string | null {
 /** A timed pause needs no action. Neither does waiting for a parent, unless that parent has failed. */
 function adviceFor(blocker: Blocker): string | undefined {
   if ((blocker.kind === 'paused' || blocker.kind === 'key_paused') && blocker.until !== undefined) return undefined
+  if (blocker.kind === 'worker_problem') return adviceForProblem(blocker.problem)
   if ('loadingWorkerId' in blocker) return LOADING_ADVICE
   if (blocker.kind === 'no_capacity' && blocker.shortages.some(({ hasLoadFailed }) => hasLoadFailed))
     return 'Fix the handler module. The HANDLER_MODULE_INVALID warning in the log of the worker has the reason.'
@@ -419,7 +424,7 @@ function summarize(
   const timeUntilDue = formatDuration(Math.max(0, job.runAt - nowMs))
   const mainBlocker = blockers.find(({ kind }) => kind !== 'not_due')
   const reason = mainBlocker === undefined ? '' : `; ${mainBlocker.text}`
-  if (limit !== undefined) return `${describeLimitWait(limit, nowMs)}; becomes ready in ${timeUntilDue}${reason}`
+  if (limit !== undefined) return `${describeLimitWait(limit, nowMs)}${reason}`
   switch (job.state) {
     case 'waiting':
       return (blockers.at(-1)?.text ?? 'it is waiting for its parent to complete').replace('it is waiting', 'waiting')

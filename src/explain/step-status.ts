@@ -110,10 +110,13 @@ export const awaitedSignals = ({ waits }: StepStanding): readonly string[] => [
 
 const isWaiting = (head: StepHead | undefined): boolean => head?.outcome === 'open' && head.lost !== true
 
-function summarizeSuspensions(
-  records: readonly { readonly step: StoredCheckpoint; readonly head: StepHead }[],
+type Records = readonly { readonly step: StoredCheckpoint; readonly head: StepHead }[]
+
+/** Returns the runs that ended in a suspension, each with the time span of its steps. */
+export function suspendedRuns(
+  records: Records,
   attempts: readonly AttemptRecord[],
-): StepStanding['suspended'] {
+): readonly (readonly [epoch: number, span: { readonly from: number; readonly to: number }])[] {
   const openNames = new Set<string>()
   const runs = new Map<number, { readonly from: number; readonly to: number; readonly isWaiting: boolean }>()
   for (const { step, head } of records) {
@@ -124,11 +127,15 @@ function summarizeSuspensions(
   }
   // A run that is listed as an attempt, or that a replay inherited, did not end in a suspension of this job.
   const otherEpochs = new Set([COPIED_EPOCH, ...attempts.map(({ leaseEpoch }) => leaseEpoch)])
-  const suspended = [...runs].filter(([epoch, { isWaiting }]) => isWaiting && !otherEpochs.has(epoch))
+  return [...runs].filter(([epoch, { isWaiting }]) => isWaiting && !otherEpochs.has(epoch))
+}
+
+function summarizeSuspensions(records: Records, attempts: readonly AttemptRecord[]): StepStanding['suspended'] {
+  const suspended = suspendedRuns(records, attempts)
   return {
     count: suspended.length,
     processingMs: suspended.reduce((sum, [, { from, to }]) => sum + to - from, 0),
-    isLast: (suspended.at(-1)?.[0] ?? COPIED_EPOCH) > Math.max(...otherEpochs),
+    isLast: (suspended.at(-1)?.[0] ?? COPIED_EPOCH) > (attempts.at(-1)?.leaseEpoch ?? COPIED_EPOCH),
   }
 }
 

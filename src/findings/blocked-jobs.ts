@@ -2,14 +2,16 @@
  * Finds out why a queue has an old ready job although its workers have free slots. Counts cannot show a locked row or a
  * missing resource, so the oldest job of such a queue is explained.
  */
-import type { QueueStats } from '../backends/protocol/index.ts'
+import type { QueueStats, SeriesBucket } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord, JobState } from '../core/job.ts'
+import { limitedHandlerOf } from '../core/worker-usage.ts'
 import type { JobPage, ListOptions } from '../definitions/job-requests.ts'
 import type { Blocker } from '../explain/blockers.ts'
 import { formatDuration } from '../explain/wording.ts'
 import type { WorkerInfo } from '../worker/worker-list.ts'
 import { type Finding, finding } from './finding.ts'
 import { GRACE_MS, workersServing } from './rules.ts'
+import { typesFinishedSince } from './series-totals.ts'
 
 /** Three heartbeats, because they report the slot usage. */
 const BLOCKED_MS = 15_000
@@ -27,6 +29,7 @@ interface Workload {
   readonly queues: readonly QueueStats[]
   readonly workers: readonly WorkerInfo[]
   readonly aboutStore: readonly Finding[]
+  readonly minutes?: readonly SeriesBucket[]
 }
 
 export async function readBlockedJobs(reader: JobReader, workload: Workload): Promise<readonly Finding[]> {
@@ -35,7 +38,7 @@ export async function readBlockedJobs(reader: JobReader, workload: Workload): Pr
     const [job] = (await reader.list({ ...suspect, order: 'oldest', limit: 1, within: LIST_MS })).jobs
     if (job === undefined) continue
     const blockers = (await reader.explain(job.id))?.blockers ?? []
-    const [first] = blockers.flatMap((blocker) => blockerFindings(blocker, job, workload.nowMs))
+    const [first] = blockers.flatMap((blocker) => blockerFindings(blocker, job, workload))
     if (first !== undefined) findings.push({ ...first, jobId: job.id })
   }
   return findings
@@ -58,12 +61,14 @@ function suspects({ queues, workers, aboutStore }: Workload): readonly Suspect[]
   return [...unrecovered, ...unclaimed]
 }
 
-function blockerFindings(blocker: Blocker, { type, queue, runAt }: JobRecord, nowMs: number): readonly Finding[] {
+function blockerFindings(blocker: Blocker, { type, queue, runAt }: JobRecord, workload: Workload): readonly Finding[] {
+  const { nowMs, minutes = [] } = workload
   if (blocker.kind === 'row_locked')
     return [finding('row_locked', blocker.isCertain ? 'bad' : 'warn', `${type} is blocked: ${blocker.text}`, queue)]
   if (blocker.kind !== 'no_capacity' || nowMs - runAt < GRACE_MS) return []
   const resources = new Set(blocker.shortages.flatMap(({ resource }) => resource ?? []))
-  if (resources.size === 0) return []
+  const isRunning = workersServing(queue, workload.workers).some((it) => limitedHandlerOf(it, { queue, type })?.running)
+  if (resources.size === 0 || isRunning || typesFinishedSince(minutes, queue, nowMs - GRACE_MS).has(type)) return []
   const text = `${type} has waited ${formatDuration(nowMs - runAt)} for ${[...resources].join(' or ')}; ${blocker.text}`
   return [finding('resource_shortage', 'warn', text, queue)]
 }

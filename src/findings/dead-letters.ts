@@ -1,8 +1,8 @@
 /** Finds the recent dead letters that were not replayed, and the machines that a dead letter has left stuck. */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import { newestReplayId, readReplays } from '../actors/kernel/replay-reads.ts'
 import { readStates } from '../actors/kernel/store-reads.ts'
 import { isTerminal, type JobId, type JobRecord } from '../core/job.ts'
-import { sharedReplayId } from '../core/replay-id.ts'
 import { chunksOf } from '../core/values/chunks.ts'
 import { parseHeader } from '../entities/header.ts'
 import { MACHINE_MESSAGES } from '../entities/machine-state.ts'
@@ -38,14 +38,18 @@ export async function readUnresolved(
   const isRecent = (job: JobRecord): boolean => nowMs - (job.finishedAt ?? job.updatedAt) < RECENT_HOURS * HOUR_MS
   const candidates = deadLetters.filter((job) => isRecent(job) || isMachineWakeUp(job))
   if (candidates.length === 0) return []
-  const ids = candidates.flatMap((job) => [sharedReplayId(job), ...(job.invokedBy ? [job.invokedBy] : [])])
+  const replays = await readReplays(
+    candidates.filter(({ replayed }) => replayed),
+    backend,
+  )
+  const ids = candidates.flatMap((job) => [newestReplayId(job, replays), ...(job.invokedBy ? [job.invokedBy] : [])])
   const states = await readStates(ids, backend, STATES_PER_READ)
   const awaited = await readAwaited(candidates.filter(isMachineWakeUp), backend)
   return candidates.flatMap((job): readonly UnresolvedDeadLetter[] => {
-    const replay = states.get(sharedReplayId(job)) ?? null
+    const replay = states.get(newestReplayId(job, replays)) ?? null
     if (awaited.has(job.id) && (replay === null || isTerminal(replay))) return [{ job, blocksMachine: true }]
     const hasDeadCaller = job.invokedBy !== undefined && states.get(job.invokedBy) === 'dlq'
-    const isReplayed = replay !== null && replay !== 'cancelled'
+    const isReplayed = replay === null ? job.replayed === true : replay !== 'cancelled'
     return isRecent(job) && !isReplayed && !hasDeadCaller ? [{ job, blocksMachine: false }] : []
   })
 }

@@ -23,10 +23,20 @@ export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   lease_expired: 'Start a worker or run holdfast maintain to recover the job.',
   paused: 'Resume the queue when the pause is no longer needed (holdfast resume QUEUE).',
   key_paused: 'Resume the key when the pause is no longer needed: hf.resume(queue, { key }).',
+  limit_paused: 'Resume the limit when the pause is no longer needed (holdfast limits NAME [--key KEY] --resume).',
+  limit_backlog: 'Raise the limit if the provider allows it, or cancel the jobs that are not needed (holdfast limits).',
   no_worker: 'Start a worker for the queue, or find out why its workers stopped (holdfast workers).',
   no_handler: 'Start a worker with a handler for this job type. Until then, the job keeps its position in the queue.',
   crowded_out: 'Add workers, or give the queue its own worker.',
-  worker_silent: "Check the worker's process and host. The lease expires automatically.",
+  worker_silent:
+    "Check the worker's process and host. The lease expires automatically. If the process is running, its event loop may be blocked.",
+  worker_problem:
+    "Check the worker's log and its problems (holdfast workers). Restart the worker if the problem remains.",
+  jobs_stalled: 'Run holdfast explain on the job, and check the running jobs and the logs of its workers.',
+  jobs_hanging:
+    'Cancel the jobs or restart their worker if they hang. Give the job type a timeout, even if it is only slow.',
+  rate_backlog: 'Raise the rate limit if possible (holdfast limit QUEUE), or cancel the jobs that are not needed.',
+  sequence_blocked: 'Fix the cause, then retry or replay the blocking job. To skip the job, remove it.',
   blob_error:
     'Check the bucket or folder and its permissions (holdfast doctor --blobs MODULE). Restore a missing blob, or cancel its job. Jobs continue without a restart.',
   growing: 'Add workers, or raise their concurrency or the limits of the queue.',
@@ -60,10 +70,17 @@ export interface Finding {
     | 'lease_expired'
     | 'paused'
     | 'key_paused'
+    | 'limit_paused'
+    | 'limit_backlog'
     | 'no_worker'
     | 'no_handler'
     | 'crowded_out'
     | 'worker_silent'
+    | 'worker_problem'
+    | 'jobs_stalled'
+    | 'jobs_hanging'
+    | 'rate_backlog'
+    | 'sequence_blocked'
     | 'blob_error'
     | 'growing'
     | 'failing'
@@ -84,6 +101,8 @@ export interface Finding {
   readonly jobId?: string
   /** The name of the machine. Set only for `machine_failed`. */
   readonly machine?: string
+  /** The name of the named limit. Set only for `limit_paused` and `limit_backlog`. */
+  readonly limit?: string
   /** A one-line description of the problem. */
   readonly text: string
   /** How to fix the problem. */
@@ -94,6 +113,15 @@ export interface Finding {
 export function finding(kind: Finding['kind'], level: Finding['level'], text: string, queue?: string): Finding {
   return { kind, level, subject: queue ?? 'Store', ...(queue !== undefined && { queue }), text, advice: ADVICE[kind] }
 }
+
+/** A check that has failed or has not finished is a finding, so that it never looks like a passed check. */
+export const notChecked = (what: string, error?: unknown, queue?: string): Finding =>
+  finding(
+    'store_unchecked',
+    'warn',
+    `could not check ${what}${error instanceof Error ? `: ${error.message}` : ''}`,
+    queue,
+  )
 
 export const bySeverity = (a: Pick<Finding, 'level'>, b: Pick<Finding, 'level'>): number =>
   Number(b.level === 'bad') - Number(a.level === 'bad')

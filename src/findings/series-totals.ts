@@ -45,3 +45,11 @@ export function sumByType(buckets: readonly SeriesBucket[]): readonly SeriesPoin
   }
   return [...sums.values()]
 }
+
+/** The job types of a queue with an attempt in the minute that contains `sinceMs`, or later. */
+export const typesFinishedSince = (minutes: readonly SeriesBucket[], queue: string, sinceMs: number): Set<string> =>
+  new Set(
+    minutes
+      .filter(({ at }) => at + 60_000 > sinceMs)
+      .flatMap(({ points }) => points.filter((point) => point.queue === queue).map(({ type }) => type)),
+  )

@@ -19,16 +19,21 @@ import type { ScheduleInfo } from '../schedules/schedule-info.ts'
 import type { ListedWorker } from '../worker/worker-list.ts'
 import { ADVICE, bySeverity, type Finding } from './finding.ts'
 import {
-  describeBlobError,
   describeLoading,
+  describePaused,
+  GRACE_MS,
   isAcceptingJobs,
   isOverdue,
   isSkipping,
   LOADING_ADVICE,
+  LONG_WAIT_MS,
+  PAUSED_ADVICE,
   partitionHealth,
+  pausedWorkers,
   workersServing,
 } from './rules.ts'
-import { byQueue, failedCount, finishedCount, sumBuckets, sumByType } from './series-totals.ts'
+import { byQueue, failedCount, finishedCount, sumBuckets, sumByType, typesFinishedSince } from './series-totals.ts'
+import { problemFindings } from './worker-problems.ts'
 
 /** `isMore` means that the store stopped counting. */
 type Count = { readonly count: number; readonly isMore: boolean }
@@ -36,7 +41,7 @@ type Count = { readonly count: number; readonly isMore: boolean }
 /** The fields of the dashboard's queue row that the rules read. */
 interface QueueRow {
   readonly queue: string
-  readonly counts: Readonly<Record<JobState, Count>>
+  readonly counts: Readonly<Record<JobState, Count & { readonly replayed?: number }>>
   readonly ready: Count
   readonly oldestReadyMs: number | null
   readonly policy: QueuePolicy
@@ -59,15 +64,17 @@ export interface FindingInputs {
   readonly pausedKeys: readonly PausedKeys[]
   readonly topics: readonly TopicInfo[]
   readonly schedules: readonly ScheduleInfo[]
-  /** The findings of `dead-letters.ts` and `blocked-jobs.ts`. */
+  /** The findings of `dead-letters.ts`, `blocked-jobs.ts` and `stalled-jobs.ts`. */
   readonly aboutJobs?: readonly Finding[]
 }
 
 /** A grace period, so that a restart or deployment is not reported as a missing worker. */
 const NO_WORKER_MS = 10_000
-const PAUSED_LONG_MS = 3_600_000
 const GROWING = { jobs: 100, perSecond: 0.2, oldestMs: 60_000 } as const
 const FAILING = { withinMs: 600_000, attempts: 10, share: 0.5 } as const
+
+/** Longer than the longest backoff of the default retry policy. */
+const RETRY_WINDOW_MS = 1_200_000
 
 const NAMES_SHOWN = 3
 
@@ -75,6 +82,7 @@ const NAMES_SHOWN = 3
 const COVERED_BY: Partial<Record<Finding['kind'], Finding['kind']>> = {
   dead_letters: 'failing',
   crowded_out: 'resource_shortage',
+  jobs_hanging: 'jobs_stalled',
 }
 
 /** Among findings of the same level, a higher `weight` (usually the number of affected jobs) is listed first. */
@@ -92,7 +100,7 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
       : inputs.queues.flatMap((row) => deadLetterFindings(row, series.get(row.queue) ?? [], inputs.nowMs))),
     ...inputs.pausedKeys.flatMap((paused) => pausedKeyFindings(paused, inputs.nowMs)),
     ...inputs.workers.flatMap((worker) => workerFindings(worker, inputs)),
-    ...blobFindings(inputs.workers),
+    ...problemFindings(inputs.workers).map((each) => ({ ...each, weight: 1 })),
     ...inputs.topics.flatMap(topicFindings),
     ...inputs.schedules.flatMap((schedule) => overdueSchedule(schedule, inputs)),
     ...inputs.schedules.flatMap((schedule) => skippedTicks(schedule, inputs.nowMs)),
@@ -100,8 +108,14 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
   ]
   const isCovered = ({ kind, queue }: WeightedFinding): boolean =>
     kind in COVERED_BY && findings.some((other) => other.kind === COVERED_BY[kind] && (other.queue ?? queue) === queue)
+  const hasBetterFinding = ({ kind, queue, jobId }: WeightedFinding): boolean =>
+    kind === 'jobs_stalled'
+      ? findings.some((other) => other.jobId === jobId && other.kind !== kind)
+      : kind === 'no_handler' &&
+        jobId !== undefined &&
+        findings.some((other) => other.kind === kind && other.queue === queue && other.jobId === undefined)
   return findings
-    .filter((each) => !isCovered(each))
+    .filter((each) => !isCovered(each) && !hasBetterFinding(each))
     .sort((a, b) => bySeverity(a, b) || b.weight - a.weight || (a.subject < b.subject ? -1 : 1))
     .map(({ weight: _weight, ...finding }) => ({ ...finding, advice: finding.advice ?? ADVICE[finding.kind] }))
 }
@@ -126,7 +140,8 @@ function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedF
   if (hasReady && workers === 0) return oldestMs < NO_WORKER_MS ? [] : [noWorkerFinding(row, inputs.workers)]
   if (!hasReady && workers === 0 && counts.retry_wait.count > 0 && !policy.paused)
     return retriesWithoutWorker(row, inputs.workers)
-  if (hasReady && row.isCrowdedOut) return [starvedFinding(row, inputs.workers)]
+  if (hasReady && row.isCrowdedOut && typesFinishedSince(inputs.minutes, queue, inputs.nowMs - GRACE_MS).size === 0)
+    return [starvedFinding(row, inputs.workers)]
   const isGrowing =
     (row.growth ?? 0) >= GROWING.perSecond && ready.count >= GROWING.jobs && oldestMs >= GROWING.oldestMs
   const growthRate = formatNumber(Number((row.growth ?? 0).toPrecision(2)))
@@ -148,7 +163,7 @@ function pauseText(pause: Pause | null | undefined, nowMs: number): string {
 }
 
 const pauseLevel = (oldestReadyMs: number | null): Finding['level'] =>
-  (oldestReadyMs ?? 0) >= PAUSED_LONG_MS ? 'bad' : 'warn'
+  (oldestReadyMs ?? 0) >= LONG_WAIT_MS ? 'bad' : 'warn'
 
 function pausedKeyFindings({ queue, keys, isPartial }: PausedKeys, nowMs: number): readonly WeightedFinding[] {
   const [first] = keys
@@ -197,6 +212,8 @@ function noWorkerFinding(
   const loading = workers.find(({ isLoading, queues }) => isLoading && queues.includes(queue))
   if (loading !== undefined)
     return { ...finding, text: `${describeLoading(loading)}; ${pending}`, advice: LOADING_ADVICE }
+  const paused = pausedWorkers(workers).filter(({ queues }) => queues.includes(queue))
+  if (paused.length > 0) return { ...finding, text: `${describePaused(paused)}; ${pending}`, advice: PAUSED_ADVICE }
   const queueWorker = workers.find((worker) => worker.queues.includes(queue))
   const text = `no live worker${queueWorker === undefined ? '' : `; ${describeInactiveWorker(queueWorker)}`}; ${pending}`
   return { ...finding, text }
@@ -221,6 +238,8 @@ function missingHandlerFindings({ queue, ready }: QueueRow, inputs: FindingInput
   if (unhandled.length === 0) return []
   const text = `no live worker has a handler for ${nameList(unhandled)}, which ran in the last hour; ${jobCount(ready)} ready`
   const finding = { level: 'bad', kind: 'no_handler', subject: queue, queue, weight: ready.count, text } as const
+  const paused = pausedWorkers(workers).filter((worker) => unhandled.every((type) => mayRun(worker, { queue, type })))
+  if (paused.length > 0) return [{ ...finding, text: `${text}; ${describePaused(paused)}`, advice: PAUSED_ADVICE }]
   const loading = workers.find(
     (worker) => worker.isLoading && unhandled.every((type) => mayRun(worker, { queue, type })),
   )
@@ -249,10 +268,38 @@ function failureFinding(subject: string, { total, failed }: Attempts): WeightedF
   return { level: 'bad', kind: 'failing', subject, weight: failed, text }
 }
 
-function failureFindings({ queue }: QueueRow, { minutes, nowMs }: FindingInputs): readonly WeightedFinding[] {
+/** True if the failures have stopped, jobs have completed, and no retry or open dead letter remains of them. */
+function isRepaired({ counts }: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): boolean {
+  const sum = recentTotals(minutes, nowMs)
+  const hasDeadLetters = outcomeIn(sum, 'dlq') > 0 && counts.dlq.count > (counts.dlq.replayed ?? 0)
+  if (counts.retry_wait.count > 0 || hasDeadLetters || outcomeIn(sum, 'completed') === 0) return false
+  return failedCount(sumBuckets(minutes.filter(({ at }) => at + 60_000 > nowMs - GRACE_MS))) === 0
+}
+
+/** Backoff thins out the attempts of a broken job type, so the queue's other types would soon hide it. */
+function failingTypes(
+  { queue, counts }: QueueRow,
+  minutes: readonly SeriesBucket[],
+  nowMs: number,
+): readonly WeightedFinding[] {
+  if (counts.retry_wait.count === 0) return []
+  const recent = minutes.filter(({ at }) => at >= nowMs - RETRY_WINDOW_MS)
+  const failuresInARow = new Map<string, number>()
+  for (const { type, numbers } of recent.flatMap((minute) => sumByType([minute]))) {
+    const failures = (failuresInARow.get(type) ?? 0) + outcomeIn(numbers, 'failed')
+    failuresInARow.set(type, outcomeIn(numbers, 'completed') > 0 ? 0 : failures)
+  }
+  const types = [...failuresInARow].flatMap(([type, failures]) => (failures >= FAILING.attempts ? type : []))
+  if (types.length === 0) return []
+  const text = `all recent attempts of ${nameList(types)} failed`
+  return [{ level: 'warn', kind: 'failing', subject: queue, queue, weight: counts.retry_wait.count, text }]
+}
+
+function failureFindings(row: QueueRow, { minutes, nowMs }: FindingInputs): readonly WeightedFinding[] {
   const attempts = recentAttempts(minutes, nowMs)
-  if (!isFailing(attempts)) return []
-  return [{ ...failureFinding(queue, attempts), queue }]
+  if (!isFailing(attempts)) return failingTypes(row, minutes, nowMs)
+  if (isRepaired(row, minutes, nowMs)) return []
+  return [{ ...failureFinding(row.queue, attempts), queue: row.queue }]
 }
 
 /**
@@ -286,18 +333,12 @@ function workerFindings(worker: ListedWorker, { workers, leasedBy }: FindingInpu
   const { id, isAlive, lastBeatMs } = worker
   const running = isAlive ? 0 : leasedBy(worker)
   if (running === 0) return []
-  const when = workers.some(isAcceptingJobs) ? 'after lease expiry' : 'by the next worker that starts'
+  const when =
+    workers.some(isAcceptingJobs) || pausedWorkers(workers).length > 0
+      ? 'after lease expiry'
+      : 'by the next worker that starts'
   const text = `no heartbeat for ${formatDuration(lastBeatMs)}; ${running} running ${running === 1 ? 'job' : 'jobs'} will be recovered ${when}`
   return [{ level: 'warn', kind: 'worker_silent', subject: id, weight: running, text }]
-}
-
-/** An outage of the blob store affects every worker, so all workers share one finding. */
-function blobFindings(workers: readonly ListedWorker[]): readonly WeightedFinding[] {
-  const affected = workers.filter(({ isAlive, blobErrors }) => isAlive && blobErrors !== undefined)
-  const error = affected[0]?.blobErrors?.[0]
-  if (error === undefined) return []
-  const subject = nameList(affected.map(({ id }) => id))
-  return [{ level: 'bad', kind: 'blob_error', subject, weight: affected.length, text: describeBlobError(error) }]
 }
 
 function topicFindings({ topic, partitions }: TopicInfo): readonly WeightedFinding[] {
@@ -313,9 +354,10 @@ function topicFindings({ topic, partitions }: TopicInfo): readonly WeightedFindi
 function overdueSchedule(schedule: ScheduleInfo, { nowMs, workers }: FindingInputs): readonly WeightedFinding[] {
   const { id, nextAt } = schedule
   if (nextAt === null || !isOverdue(schedule, nowMs)) return []
-  const reason = workers.some(isAcceptingJobs)
-    ? 'the previous run has not finished'
-    : 'schedules need a live worker, and there is none'
+  const reason =
+    workers.some(isAcceptingJobs) || pausedWorkers(workers).length > 0
+      ? 'the previous run has not finished'
+      : 'schedules need a live worker, and there is none'
   const text = `overdue by ${formatDuration(nowMs - nextAt)}; ${reason}`
   return [{ level: 'warn', kind: 'schedule_held', subject: id, weight: 1, text }]
 }

@@ -4,6 +4,7 @@ import type { Capabilities, CapabilityName } from '../backends/capabilities.ts'
 import { CLOCK_TOLERANCE_MS } from '../backends/protocol/index.ts'
 import { isHoldfastError } from '../core/errors.ts'
 import { formatDuration } from '../explain/wording.ts'
+import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import { nameOf } from './compare.ts'
 import type { TargetFacts } from './inspect.ts'
 import { describeClosure, isClosed, type Mark } from './mark.ts'
@@ -22,8 +23,8 @@ function closureProblem(side: 'source' | 'target', mark: Mark): string {
   return `the ${side} ${reason}; ${advice}`
 }
 
-export async function checkWorkers({ client, label }: Store): Promise<string | null> {
-  const worker = (await client.workers()).find(({ isAlive }) => isAlive)
+export async function checkWorkers({ backend, label }: Store): Promise<string | null> {
+  const worker = infosOf(await seenAndLoadingWorkers(backend)).find(({ isAlive }) => isAlive)
   if (worker === undefined) return null
   return `worker ${worker.id} (pid ${worker.pid} on ${worker.host}) is live on ${label}; stop all workers and stream consumers first. If it has crashed, wait for its heartbeat to expire`
 }

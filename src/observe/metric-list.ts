@@ -153,6 +153,14 @@ export const METRICS = {
     'Wait time of the oldest ready job, or 0 if there is none',
   ),
   holdfast_queue_paused: storeGauge(['queue'], '1 if the queue is paused, otherwise 0'),
+  holdfast_queue_demand: storeGauge(
+    ['queue'],
+    'Running jobs, plus the jobs and due schedules that pauses and limits allow to start now. For autoscalers',
+  ),
+  holdfast_queue_replayed_jobs: storeGauge(
+    ['queue'],
+    'Dead letters that were replayed. The other dead letters in holdfast_queue_jobs are open',
+  ),
   holdfast_queue_key_blocked_jobs: storeGauge(
     ['queue'],
     'Ready jobs whose concurrency key is paused or at a limit. A lower bound if there are many queues, keys or jobs',
@@ -162,7 +170,7 @@ export const METRICS = {
   holdfast_lane_paused: storeGauge(['queue'], 'Deprecated alias of holdfast_queue_paused'),
   holdfast_workers: storeGauge(
     ['state'],
-    'Workers in all processes by state: live, stopping or silent (no heartbeat for 15 s)',
+    'Workers in all processes by state: live, paused, stopping or silent (no heartbeat for 15 s)',
   ),
   holdfast_topic_jobs: storeGauge(['topic'], 'Unfinished jobs in the topic'),
   holdfast_topic_partitions_active: storeGauge(['topic'], 'Partitions of the topic that have unfinished jobs'),

@@ -168,7 +168,7 @@ function countLimitChanges(
     if (change.kind === 'pause') pauses.value += 1
     if (change.kind === 'settle')
       (change.actual > change.cost ? taken : refunded).value += Math.abs(change.actual - change.cost)
-    if (change.kind !== 'take') return
+    if (change.kind !== 'take' || (change.isProbe === true && waitMs > 0)) return
     takes.at(name, waitMs === 0 ? 'granted' : ticket === undefined ? 'timed_out' : 'delayed').value += 1
     if (waitMs === 0) taken.value += change.cost
     else if (ticket !== undefined) waited.value += waitMs / 1_000

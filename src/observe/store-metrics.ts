@@ -7,6 +7,7 @@ import { type Clock, type Timers, withDeadline } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 import type { StreamInfo } from '../definitions/stream.ts'
 import type { TopicInfo } from '../definitions/topic.ts'
+import type { DemandInput, KeyReading } from './demand.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
 import { Counts } from './series.ts'
 
@@ -20,7 +21,7 @@ const COUNT_MAX_AGE_MS = 60_000
 /** Keeps a scrape under one second. */
 const TIMEOUT_MS = 900
 
-export type WorkerCounts = Readonly<Record<'live' | 'stopping' | 'silent', number>>
+export type WorkerCounts = Readonly<Record<'live' | 'paused' | 'stopping' | 'silent', number>>
 
 /** The parts of a client that the store metrics use. */
 export interface StoreSource {
@@ -31,16 +32,23 @@ export interface StoreSource {
   /** Rejects when the store does not answer. */
   ping(): Promise<unknown>
   queues(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
-  /** Returns the number of ready jobs with a blocked concurrency key, by queue. A queue without any may be absent. */
-  keyBlockedJobs(queues: readonly string[]): Promise<ReadonlyMap<string, number>>
+  /** A queue without a blocked concurrency key may have no page. */
+  keys(queues: readonly string[]): Promise<KeyReading>
+  demand(input: DemandInput): Promise<ReadonlyMap<string, number>>
   workers(): Promise<WorkerCounts>
   topics(): Promise<readonly TopicInfo[]>
   streams(): Promise<readonly StreamInfo[]>
 }
 
+interface Reading {
+  readonly startedAt: number
+  readonly samples: Samples
+}
+
 export class StoreMetrics {
   readonly #source: StoreSource
-  #lastCount: { readonly startedAt: number; readonly samples: Samples } | null = null
+  #lastCount: Reading | null = null
+  #lastDemand: Reading | null = null
   #counting: Promise<void> | null = null
 
   constructor(source: StoreSource) {
@@ -54,9 +62,10 @@ export class StoreMetrics {
     const [isUp] = await Promise.all([this.#succeedsInTime(this.#source.ping()), this.#succeedsInTime(this.#counting)])
     const samples = new Map<MetricName, readonly Sample[]>()
     samples.set('holdfast_store_up', [{ labels: { store }, value: isUp ? 1 : 0 }])
-    const lastCount = this.#lastCount
-    if (!isUp || lastCount === null || clock.monotonic() - lastCount.startedAt >= COUNT_MAX_AGE_MS) return samples
-    return new Map([...samples, ...lastCount.samples])
+    const fresh = [this.#lastCount, this.#lastDemand].flatMap((reading) =>
+      isUp && reading !== null && clock.monotonic() - reading.startedAt < COUNT_MAX_AGE_MS ? [...reading.samples] : [],
+    )
+    return new Map([...samples, ...fresh])
   }
 
   #succeedsInTime(work: Promise<unknown> | null): Promise<boolean> {
@@ -69,21 +78,23 @@ export class StoreMetrics {
 
   /** Starts a count unless one is still running. */
   #startCount(): void {
-    const startedAt = this.#source.clock.monotonic()
-    this.#counting ??= readSamples(this.#source)
-      .then(
-        (samples) => {
-          this.#lastCount = { startedAt, samples }
-        },
-        () => undefined,
-      )
+    this.#counting ??= this.#count()
+      .catch(() => undefined)
       .finally(() => {
         this.#counting = null
       })
   }
+
+  /** The demand takes further calls, which must not hold back the other gauges. */
+  async #count(): Promise<void> {
+    const startedAt = this.#source.clock.monotonic()
+    const { samples, ...input } = await readSamples(this.#source)
+    this.#lastCount = { startedAt, samples }
+    this.#lastDemand = { startedAt, samples: new Map(demandSamples(await this.#source.demand(input))) }
+  }
 }
 
-async function readSamples(source: StoreSource): Promise<Samples> {
+async function readSamples(source: StoreSource): Promise<DemandInput & { readonly samples: Samples }> {
   const [queues, workers, topics, streams] = await Promise.all([
     source.queues({ atMost: COUNT_MAX }),
     source.workers(),
@@ -91,14 +102,15 @@ async function readSamples(source: StoreSource): Promise<Samples> {
     // The store user may have every permission except those for streams.
     source.streams().catch(() => []),
   ])
-  const blockedKeys = await blockedKeySamples(source, queues, topics).catch(() => [])
-  return new Map([
+  const keys = await source.keys(longestQueues(queues, topics)).catch(() => null)
+  const samples = new Map([
     ...queueSamples(queues),
-    ...blockedKeys,
+    ...(keys === null ? [] : blockedKeySamples(queues, keys)),
     ...workerSamples(workers),
     ...topicSamples(topics),
     ...streamSamples(streams),
   ])
+  return { samples, queues, topics, keys, hasLiveWorker: workers.live > 0 }
 }
 
 type NamedSamples = readonly (readonly [MetricName, readonly Sample[]])[]
@@ -107,7 +119,8 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
   const jobs = new Counts(['queue', 'state'])
   const oldest = new Counts(['queue'])
   const paused = new Counts(['queue'])
-  for (const { queue, counts, due, oldestReadyMs, paused: isPaused } of queues) {
+  const replayedJobs = new Counts(['queue'])
+  for (const { queue, counts, due, replayed = 0, oldestReadyMs, paused: isPaused } of queues) {
     for (const state of JOB_STATES) jobs.at(queue, state).value += counts[state]
     // Without a worker, nothing moves due jobs to `queued`. Alerts and autoscalers must see them anyway.
     for (const state of ['scheduled', 'retry_wait'] as const) {
@@ -115,6 +128,7 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
       jobs.at(queue, state).value -= count
       jobs.at(queue, 'queued').value += count
     }
+    replayedJobs.at(queue).value += replayed
     oldest.at(queue).raise((oldestReadyMs ?? 0) / 1_000)
     paused.at(queue).raise(isPaused ? 1 : 0)
   }
@@ -122,26 +136,37 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
     ['holdfast_queue_jobs', jobs.all()],
     ['holdfast_queue_oldest_ready_seconds', oldest.all()],
     ['holdfast_queue_paused', paused.all()],
+    ['holdfast_queue_replayed_jobs', replayedJobs.all()],
     ['holdfast_lane_jobs', jobs.all()],
     ['holdfast_lane_oldest_ready_seconds', oldest.all()],
     ['holdfast_lane_paused', paused.all()],
   ]
 }
 
-async function blockedKeySamples(
-  source: StoreSource,
-  queues: readonly QueueStats[],
-  topics: readonly TopicInfo[],
-): Promise<NamedSamples> {
+function longestQueues(queues: readonly QueueStats[], topics: readonly TopicInfo[]): readonly string[] {
   // Topics do not support listing keys.
-  const longestQueues = queues
+  return queues
     .filter(({ queue, counts }) => counts.queued > 0 && !topics.some(({ topic }) => topic === queue))
     .sort((a, b) => b.counts.queued - a.counts.queued)
     .slice(0, KEY_QUEUES_MAX)
-  const blockedByQueue = await source.keyBlockedJobs(longestQueues.map(({ queue }) => queue))
+    .map(({ queue }) => queue)
+}
+
+function blockedKeySamples(queues: readonly QueueStats[], { pages }: KeyReading): NamedSamples {
   const blockedJobs = new Counts(['queue'])
-  for (const { queue } of queues) blockedJobs.at(queue).value += blockedByQueue.get(queue) ?? 0
+  for (const { queue } of queues) {
+    const keys = pages.get(queue)?.keys ?? []
+    blockedJobs.at(queue).value += keys.reduce((sum, key) => sum + (key.blockedBy === null ? 0 : key.waiting), 0)
+  }
   return [['holdfast_queue_key_blocked_jobs', blockedJobs.all()]]
+}
+
+function demandSamples(demandByQueue: ReadonlyMap<string, number>): NamedSamples {
+  const demand = new Counts(['queue'])
+  // The number of series is limited, and an autoscaler reads a missing series as 0.
+  for (const [queue, jobs] of [...demandByQueue].sort(([, a], [, b]) => b - a))
+    if (jobs > 0 || queue === 'default') demand.at(queue).value += jobs
+  return [['holdfast_queue_demand', demand.all()]]
 }
 
 function workerSamples(workers: WorkerCounts): NamedSamples {

@@ -15,7 +15,7 @@ export function adaptPg(value: unknown): CallerTransaction | null {
   const isKnownOpen = (): boolean => isDrained(value) && statusOf(value) === 'T'
   const execute = async (text: string, values: TransactionValue[]): Promise<TransactionRows> => {
     // The caller may have sent ROLLBACK since the probe. A statement sent after that would commit on its own.
-    if (memberOf(value, 'readyForQuery') === false || statusOf(value) === 'I') await askServer()
+    if (!isDrained(value) || statusOf(value) === 'I') await askServer()
     return rowsOf(await run({ text, values, rowMode: 'array' }))
   }
   const probeIfNeeded = async (): Promise<void> => (isKnownOpen() ? undefined : askServer())
@@ -76,7 +76,10 @@ function onEnd(client: object, listener: () => void): void {
   methodOf(client, 'on')?.('drain', onDrain)
 }
 
-/** True if no query is running or queued, so that the last reported status is current. */
+/**
+ * True if no query is running or queued, so that the last reported status is current. The member is private to pg. If it
+ * is missing, the server is asked.
+ */
 const isDrained = (client: unknown): boolean => memberOf(client, 'readyForQuery') === true
 
 /** The last status that the server reported: `I` is idle, `T` is in a transaction, and `E` is in a failed one. */

@@ -40,6 +40,7 @@ export interface WorkerSettings {
    * workers.
    */
   readonly isOneShot: boolean
+  readonly startsPaused: boolean
   readonly concurrency: number
   readonly resources: Resources
   readonly leaseMs: number

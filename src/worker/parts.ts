@@ -9,6 +9,7 @@ import { TempDirs } from '../actors/attempt/temp-dirs.ts'
 import { UnreadableJobs } from '../actors/attempt/unreadable-jobs.ts'
 import { UpdateWriter } from '../actors/attempt/update-writer.ts'
 import { recallJobs } from '../actors/dispatch/recall.ts'
+import { LimitRanks } from '../actors/kernel/limit-ranks.ts'
 import { Reaper, type ReaperOptions } from '../actors/maintenance/reaper.ts'
 import { TypeRetention } from '../actors/maintenance/type-retention.ts'
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
@@ -55,7 +56,7 @@ export function newEnvironment(
     lastProgress: new LastProgressReader(backend, timers),
     shutdownSignal: new ShutdownSignal(timers),
     tempDirs: new TempDirs(warn, engine.clientTimers),
-    limitWaiters: { runs: new Set(), max: () => Math.ceil(status().concurrency / 2) },
+    limitWaiters: { runs: new Set(), max: () => Math.ceil(status().concurrency / 2), ranks: new LimitRanks(engine) },
     deduplication: new DeduplicationCheck(backend, clock, warnOnce),
     unreadSignals: new UnreadSignals(steps, meter, warn),
     unreadableJobs: new UnreadableJobs(clock, warn, links.heartbeatNow),
@@ -96,6 +97,7 @@ export function newReaper(
     ...links,
     typeRetention: new TypeRetention(engine, published),
     beforeExpiry: (leases) => engine.lateHooks.beforeExpiry(leases),
+    onLimitsDue: (ids) => void engine.limits.waker.catchUp(ids),
     onDependenciesDue: () => dependencyResolver.processDue(),
   })
 }

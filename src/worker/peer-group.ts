@@ -19,11 +19,17 @@ interface LocalWorker {
   readonly hasTopics: () => boolean
 }
 
+interface OtherGroups {
+  readonly names: readonly string[]
+  /** A worker with demands may have room for a job, but not for every job of its group. */
+  readonly haveDemands: boolean
+}
+
 export class WorkerPeerGroup implements PeerGroup {
   readonly name: string
   readonly #queueMarks: string | undefined
-  /** The results of `othersIn` by queue. A busy worker asks after most claims, and the answer reads every member. */
-  readonly #others = new Map<string, readonly string[] | null>()
+  /** The other groups by queue. A busy worker asks after most claims, and the answer reads every member. */
+  readonly #others = new Map<string, OtherGroups>()
   #othersVersion = -1
 
   constructor(
@@ -52,20 +58,28 @@ export class WorkerPeerGroup implements PeerGroup {
   }
 
   othersIn(queue: string): readonly string[] | null {
-    const { version, counts } = this.fleet.membership
-    if (hasNonMembers(counts)) return null
-    if (version !== this.#othersVersion) this.#others.clear()
-    this.#othersVersion = version
-    if (!this.#others.has(queue)) this.#others.set(queue, this.#findOthersIn(queue))
-    return this.#others.get(queue) ?? null
+    const { names, haveDemands } = this.#groupsIn(queue)
+    return haveDemands || hasNonMembers(this.fleet.membership.counts) ? null : names
   }
 
-  /** A worker with demands may have room for the job, but not for every job of its group. */
-  #findOthersIn(queue: string): readonly string[] | null {
+  knownOthersIn(queue: string): readonly string[] {
+    return this.#groupsIn(queue).names
+  }
+
+  #groupsIn(queue: string): OtherGroups {
+    const { version } = this.fleet.membership
+    if (version !== this.#othersVersion) this.#others.clear()
+    this.#othersVersion = version
+    const groups = this.#others.get(queue) ?? this.#findGroupsIn(queue)
+    this.#others.set(queue, groups)
+    return groups
+  }
+
+  #findGroupsIn(queue: string): OtherGroups {
     const mark = markOf(queue)
     const serving = this.fleet.membership.others.filter(({ queueMarks }) => queueMarks?.includes(mark) !== false)
-    if (serving.some(({ hasDemands }) => hasDemands)) return null
-    return [...new Set(serving.flatMap(({ profile }) => profile ?? []))].filter((name) => name !== this.name)
+    const names = [...new Set(serving.flatMap(({ profile }) => profile ?? []))].filter((name) => name !== this.name)
+    return { names, haveDemands: serving.some(({ hasDemands }) => hasDemands) }
   }
 }
 

@@ -37,6 +37,7 @@ import type { ThreadHandler } from '../definitions/handler.ts'
 import { bindEngine, type Engine, type WorkerEngine, type WorkerSettings } from './engine.ts'
 import { Fleet } from './fleet.ts'
 import { newEnvironment, newPool, newReaper, prefetchLimitOf } from './parts.ts'
+import { Pause } from './pause.ts'
 import { peerGroupOf, type WorkerPeerGroup } from './peer-group.ts'
 import { publishDefinitions, registerWorker } from './registration.ts'
 import { installServices, startGatesOf } from './services.ts'
@@ -71,6 +72,7 @@ export class Runtime {
   private readonly reaper: Reaper
   private readonly clockWatch: ClockWatch
   private readonly shutdown: Shutdown
+  private readonly pausing: Pause
   private readonly actors: readonly Child[]
   /** Filled after the dispatcher is built, because the services and the dispatcher refer to each other. */
   private readonly services: WorkerService[] = []
@@ -113,6 +115,8 @@ export class Runtime {
     this.usage = usage
     this.reaper = this.createReaper()
     this.shutdown = new Shutdown({ ...engine, dispatcher: this.dispatcher, keeper, killGraceMs: settings.killGraceMs })
+    const heartbeatNow = (): void => this.heartbeats.heartbeatNow()
+    this.pausing = new Pause({ dispatcher: this.dispatcher, services, heartbeatNow }, settings.startsPaused)
     this.heartbeats = this.createHeartbeats(group)
     // Actors stop in reverse order, so the worker keeps sending heartbeats until it has drained.
     // The pool's modules must load before the worker registers or claims.
@@ -198,6 +202,7 @@ export class Runtime {
     return installServices(this.engine, this.settings, {
       ...{ env, queues, isOneShot, published, dispatcher, notifier, fleet, pool },
       size: () => this.size,
+      health: () => this.health(),
       status: () => this.currentStatus,
       isClaiming: () => this.isClaiming,
       heartbeatNow: () => this.heartbeats.heartbeatNow(),
@@ -219,7 +224,7 @@ export class Runtime {
   private createHeartbeats(group: WorkerPeerGroup): HeartbeatSender {
     const { fleet, env, services } = this
     const statusSources = [env.steps.observer, env.unreadableJobs, ...services]
-    const memberSources = [fleet, ...services, group]
+    const memberSources = [fleet, ...services, group, this.pausing]
     return registerWorker(this.engine, this.settings, {
       locks: fleet.locks,
       ...(!this.settings.isOneShot && { membership: fleet.membership }),
@@ -261,12 +266,19 @@ export class Runtime {
   }
 
   private get isClaiming(): boolean {
+    if (this.dispatcher.isPaused) return false
     return this.stopping === null && this.mayClaim && !this.dispatcher.jobs.quarantine.stopsClaims
   }
 
   get currentStatus() {
-    const { concurrency, active: running } = this.dispatcher
-    return { id: this.settings.id, concurrency, running, isStopping: this.stopping !== null }
+    const { concurrency, active: running, isPaused } = this.dispatcher
+    return {
+      id: this.settings.id,
+      concurrency,
+      running,
+      isStopping: this.stopping !== null,
+      ...(isPaused && { isPaused }),
+    }
   }
 
   /** Reports whether this worker can claim jobs. */
@@ -284,6 +296,7 @@ export class Runtime {
     return assessWorkerHealth({
       ...this.dispatcher.claimHealth.read(),
       ...facts,
+      isPaused: this.dispatcher.isPaused,
       lostSlots: this.lostSlots,
       isDeadlocked: this.services.some(({ isDeadlocked }) => isDeadlocked),
       moduleProblems: [this.pool?.moduleFailures, ...this.services].flatMap((source) => source?.problems ?? []),
@@ -293,20 +306,26 @@ export class Runtime {
   }
 
   get startedCount(): number {
-    return this.dispatcher.counts.started
+    return this.dispatcher.counts.started - this.dispatcher.jobs.unloadedCount
+  }
+
+  /** Must be called before `start`. */
+  limitStarts(maxJobs: number): void {
+    this.dispatcher.jobs.allowance = maxJobs
   }
 
   /**
-   * Resolves with true when no job in the queues is ready, or with false if the worker stops or fails first. The worker
-   * claims no more jobs afterwards.
+   * Resolves with true when no job in the queues is ready or may start, or with false if the worker stops or fails
+   * first. The worker claims no more jobs afterwards.
    */
-  async whenIdle(): Promise<boolean> {
+  async whenIdle(waitForDueMs: number): Promise<boolean> {
     const isOver = (): boolean => this.stopping !== null || this.fatal !== null
     const { dispatcher, services, tasks } = this
     const { dependencyResolver } = this.engine
     // A worker without a usable handler sends no claims, so it would never become idle.
     const isStuck = (): boolean => dispatcher.isQuiet && !this.mayClaim && this.pool?.hasOnDemandModules === true
-    await untilEmpty({ dispatcher, dependencyResolver, services, tasks, isOver: () => isOver() || isStuck() })
+    const isDone = (): boolean => isOver() || isStuck() || (dispatcher.jobs.allowance <= 0 && dispatcher.isQuiet)
+    await untilEmpty({ dispatcher, dependencyResolver, services, tasks, waitForDueMs, isOver: isDone })
     return !isOver()
   }
 
@@ -314,6 +333,14 @@ export class Runtime {
   cancel(id: JobId): void {
     const actor = this.keeper.actors.find(({ job, isOver }) => job.id === id && !isOver)
     this.engine.inContext(() => actor?.abort(cancellationOf(id)))
+  }
+
+  pause(): Promise<void> {
+    return this.pausing.begin(this.stopped.promise)
+  }
+
+  resume(): void {
+    this.engine.inContext(() => this.pausing.end())
   }
 
   /** Resolves when the running handlers fit the new limits, or larger limits that were set since, or the worker stops. */

@@ -28,14 +28,18 @@ import type { Handler } from '../definitions/handler.ts'
 import { withHook } from '../definitions/middleware.ts'
 import type { Engine, WorkerEngine, WorkerSettings } from './engine.ts'
 import type { Fleet } from './fleet.ts'
+import { serveLimitWaiters } from './limit-wake-ups.ts'
 import { reportLoading } from './loading-reporter.ts'
+import { ProblemReporter } from './problem-reporter.ts'
 import { UsageReporter, type UsageSources } from './usage-reporter.ts'
 import { WaitingSlots } from './waiting-slots.ts'
+import type { WorkerHealth } from './worker-health.ts'
 
 interface Host extends ServiceHost {
   readonly fleet: Fleet
   readonly pool: UsageSources['pool']
   readonly size: UsageSources['size']
+  readonly health: () => WorkerHealth
 }
 
 interface Installed {
@@ -58,6 +62,7 @@ export function installServices(engine: WorkerEngine, settings: WorkerSettings, 
   const batcher = handlers.some(({ batch }) => batch !== undefined) ? attachBatches(host, admission) : null
   const hasEntities = handlers.some(({ entity }) => entity !== undefined)
   const entities = hasEntities ? serveEntities(host, createEntityService(engine, settings), blockedBy) : null
+  const limits = host.isOneShot ? serveLimitWaiters(host) : null
   const resources = new AdmissionService(host, size, batcher)
 
   // Every worker needs these, because any client can create a topic, a schedule or a job with hooks at any time.
@@ -81,8 +86,10 @@ export function installServices(engine: WorkerEngine, settings: WorkerSettings, 
     onChange: host.heartbeatNow,
   })
 
-  const services = [topics, schedules, hooks, resources, blobs, entities, usage, waitingSlots, loading]
-  return { services: services.filter((service) => service !== null), usage }
+  const services = [topics, schedules, hooks, resources, blobs, entities, limits, usage, waitingSlots, loading]
+  const installed = services.filter((service) => service !== null)
+  const problems = new ProblemReporter({ env: host.env, services: installed, admission, health: host.health })
+  return { services: [...installed, problems], usage }
 }
 
 /** A gate without a condition depends on the job alone, and any producer can enqueue such a job. */

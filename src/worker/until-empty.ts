@@ -2,6 +2,7 @@
 import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import type { WorkerService } from '../actors/worker-service.ts'
+import { DueWait } from './due-wait.ts'
 
 interface UntilEmptyOptions {
   readonly dispatcher: Dispatcher
@@ -9,13 +10,15 @@ interface UntilEmptyOptions {
   readonly services: readonly WorkerService[]
   /** The worker's background store calls. */
   readonly tasks: ReadonlySet<Promise<void>>
-  /** True once the worker is stopping, has failed or can load none of its handlers. */
+  readonly waitForDueMs: number
+  /** True once the worker is stopping, has failed, has run `maxJobs` or can load none of its handlers. */
   readonly isOver: () => boolean
 }
 
 /** The dispatcher claims nothing afterwards. */
 export async function untilEmpty(options: UntilEmptyOptions): Promise<void> {
-  const { dependencyResolver, tasks, isOver } = options
+  const { dispatcher, dependencyResolver, tasks, waitForDueMs, isOver } = options
+  const dueWait = waitForDueMs > 0 ? dispatcher.attach(new DueWait(dispatcher, waitForDueMs, isOver)) : null
   const steps = options.services.flatMap((service) => service.untilEmpty ?? [])
   for (const step of steps) await step.begin?.()
   let seenRounds = 0
@@ -29,7 +32,7 @@ export async function untilEmpty(options: UntilEmptyOptions): Promise<void> {
       return true
     }
     for (const step of steps) if (step.onSettled && (await step.onSettled())) return true
-    return false
+    return dueWait !== null && (await dueWait.next())
   })
   if (!isOver()) for (const step of steps) await step.end?.()
 }

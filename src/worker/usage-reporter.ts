@@ -116,10 +116,10 @@ function toPoolUsage({ handlers, size, running, limit, memoryMb }: PoolStatus<Th
   return { types, kind, size, running, limit, ...(memoryMb !== null && { memoryMb: Math.round(memoryMb) }) }
 }
 
-function limitBytes<Entry>(entries: readonly Entry[]): readonly Entry[] {
+export function limitBytes<Entry>(entries: readonly Entry[], bytesMax: number = LIST_BYTES_MAX): readonly Entry[] {
   let bytes = '['.length
   return entries.filter((entry) => {
     bytes += Buffer.byteLength(JSON.stringify(entry)) + ','.length
-    return bytes <= LIST_BYTES_MAX
+    return bytes <= bytesMax
   })
 }

@@ -34,7 +34,6 @@ export interface WaitingSlotsOptions extends Pick<Engine, 'backend' | 'timers' |
 
 export class WaitingSlots implements WorkerService {
   readonly #options: WaitingSlotsOptions
-  readonly #markers = new WeakMap<JobActor, string>()
   /** The attempts that were the head of a sequence at the last check. */
   #sequenceHeads = new WeakSet<JobActor>()
   #timer: TimerHandle = null
@@ -120,8 +119,7 @@ export class WaitingSlots implements WorkerService {
     for (const actor of actors) {
       const { inlineResult } = actor
       if (inlineResult === null || actor.isOver) continue
-      const marker = this.#markers.get(actor) ?? markHandler(inlineResult)
-      this.#markers.set(actor, marker)
+      const marker = markHandler(inlineResult)
       const ids: JobId[] = []
       idsByHandler.set(marker, ids).set(actor, ids)
     }

@@ -31,6 +31,8 @@ export interface WorkerHealth {
   readonly blockedMs: number
   /** True once the worker has been asked to stop. */
   readonly isStopping: boolean
+  /** True while the worker is paused, which is not a problem. Absent otherwise. */
+  readonly isPaused?: boolean
 }
 
 export interface WorkerFacts extends ClaimHealthReading {
@@ -47,6 +49,7 @@ export interface WorkerFacts extends ClaimHealthReading {
   /** Describes a job whose input takes longer to transfer than its lease lasts. Null if there is none. */
   readonly slowInputWarning: string | null
   readonly isStopping: boolean
+  readonly isPaused?: boolean
   /** The error that stopped the worker, or null. */
   readonly fatal: Error | null
   /** How long leases survive while the event loop is blocked. */
@@ -70,12 +73,15 @@ export function assessWorkerHealth(facts: WorkerFacts): WorkerHealth {
     lostSlots,
     blockedMs: Math.round(blockedMs),
     isStopping,
+    ...(facts.isPaused && { isPaused: true }),
   }
 }
 
 function listProblems(facts: WorkerFacts): readonly string[] {
   const { slots, running, isStopping, fatal, leaseSurvivalMs, blockedMs, quietMs, quietMaxMs } = facts
   if (fatal !== null) return [`stopped after a fatal error: ${fatal.message}`]
+  // Only a claim or a job could clear the other problems.
+  if (facts.isPaused) return []
   const problems: string[] = [...facts.moduleProblems]
   if (facts.slowInputWarning !== null) problems.push(facts.slowInputWarning)
   if (facts.isDeadlocked === true)
@@ -102,4 +108,4 @@ function describeClaimFailures({ failuresInARow, lastError, lastClaimMs }: Worke
   return `${failedClaims} failed: ${lastError?.message ?? 'unknown error'} (${lastSuccess})`
 }
 
-const formatSeconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`
+export const formatSeconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`

@@ -2,6 +2,7 @@
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { Reply, StoredWorker } from '../backends/protocol/index.ts'
 import { DEFAULTS } from '../core/options/config.ts'
+import type { WorkerProblem } from '../core/worker-problem.ts'
 import type { WorkerUsage } from '../core/worker-usage.ts'
 
 /** A worker that sent a heartbeat within the last 5 minutes. */
@@ -31,6 +32,8 @@ export interface WorkerInfo extends WorkerUsage {
   readonly running: number
   /** True if the worker has stopped claiming and is waiting for its running jobs. */
   readonly isStopping: boolean
+  /** True if the worker claims no jobs until `worker.resume()` is called. Absent otherwise. */
+  readonly isPaused?: boolean
   /**
    * True if the last heartbeat is at most 15 s old. False means that the worker is dead, unresponsive or unable to
    * reach the store. Holdfast recovers its jobs when their leases expire.
@@ -57,6 +60,8 @@ export interface WorkerInfo extends WorkerUsage {
   readonly unreadableTypes?: readonly string[]
   /** The job types whose blobs the worker cannot upload or load, up to 20. Absent if there are none. */
   readonly blobErrors?: readonly { readonly type: string; readonly message: string; readonly isPostponed: boolean }[]
+  /** The worker's problems, up to 2 KiB of JSON. Absent if there are none. */
+  readonly problems?: readonly WorkerProblem[]
   /** The stream and group of a consumer, such as `orders/billing`. Absent for job workers. */
   readonly groups?: readonly string[]
   /**

@@ -117,6 +117,29 @@ export interface WorkerOptions<Context = AppContext> {
    * store. Code that runs beside such a call does not count towards `concurrency`. Default false.
    */
   readonly lendSlots?: boolean | Unset
+  /** Loads the handlers, but claims no job until `worker.resume()`. Not for `runUntilEmpty()`. Default false. */
+  readonly paused?: boolean | Unset
+}
+
+/** The options of `runUntilEmpty()` that decide when it stops. */
+export interface RunLimits {
+  /** When this signal is aborted, the run stops as `worker.stop()` does, and then resolves. Default: none. */
+  readonly signal?: AbortSignal | Unset
+  /**
+   * How long running handlers can continue after `signal` is aborted. Their jobs are then released without using an
+   * attempt. Default 30 s.
+   */
+  readonly stopDeadline?: Duration | Unset
+  /**
+   * Maximum number of jobs to start. The run claims no job beyond them. Each retry and each job of a batch counts.
+   * Default: no limit.
+   */
+  readonly maxJobs?: number | Unset
+  /**
+   * Whenever no job is ready, the run waits if a retry, a delay, a sleep or a rate limit in its queues ends within this
+   * time. Default 0.
+   */
+  readonly waitForDue?: Duration | Unset
 }
 
 /** Requires the worker option `context` if the handlers declare a context type. */
@@ -154,7 +177,9 @@ const OPTIONS = new Set([
   'transaction',
   'middleware',
   'lendSlots',
+  'paused',
 ])
+const RUN_OPTIONS = new Set([...OPTIONS, 'signal', 'stopDeadline', 'maxJobs', 'waitForDue'])
 
 const STOP_OPTIONS = new Set(['deadline'])
 
@@ -179,7 +204,10 @@ export function toSettings(
 ): WorkerSettings {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument('options', 'expected an object with handlers')
-  refuseUnknown(withCurrentNames(options), OPTIONS, 'options')
+  refuseUnknown(withCurrentNames(options), isOneShot ? RUN_OPTIONS : OPTIONS, 'options')
+  const startsPaused = parseFlag(options.paused, 'paused')
+  if (startsPaused && isOneShot)
+    throw invalidArgument('paused', 'runUntilEmpty() cannot be resumed; omit the option, or use hf.worker()')
   const ordering: unknown = options.ordering
   if (ordering !== undefined && ordering !== 'fifo') {
     throw new HoldfastError('UNSUPPORTED', `ordering: only 'fifo' is supported`, {
@@ -209,6 +237,7 @@ export function toSettings(
     queues,
     topics,
     isOneShot,
+    startsPaused,
     concurrency: parseInteger(concurrency, 'concurrency', 1, LIMITS.concurrency),
     resources,
     leaseMs,
@@ -306,6 +335,26 @@ export class Worker {
    */
   get lostSlots(): number {
     return this.#runtime.lostSlots
+  }
+
+  /** True from `pause()` until `resume()` or `stop()`. */
+  get isPaused(): boolean {
+    return this.#runtime.currentStatus.isPaused === true
+  }
+
+  /**
+   * Stops this worker from claiming jobs, and releases its unstarted jobs and its topic partitions. Resolves when its
+   * running jobs have finished, or when the worker is resumed or has stopped. If one of its own handlers awaits the
+   * call directly, it does not wait for any job. To pause a queue for all workers, use `hf.pause()`.
+   */
+  pause(): Promise<void> {
+    return this.#runtime.pause()
+  }
+
+  /** Lets a paused worker claim jobs again. Rejects with CLOSED if the worker was stopped. */
+  async resume(): Promise<void> {
+    this.#requireRunning()
+    this.#runtime.resume()
   }
 
   /**

@@ -4,6 +4,7 @@ export { defineMachine, type MachineDefinition, type MachineOptions } from './de
 export { type DurableActor, durableActor, type SnapshotWaitOptions, type StartOptions } from './durable-actor.ts'
 export { type EventResult, handleMachine } from './handler.ts'
 export { fromJob, jobContext } from './job-context.ts'
+export { type InspectJobsOptions, inspectJobs, type JobInspector } from './jobs/inspect-jobs.ts'
 export type { LogicLike, MachineLike, PromiseLogic } from './portable-types.ts'
 export { type ResumeAllOptions, resumeAll } from './resume-all.ts'
 export { type SendToAllOptions, sendToAll } from './send-to-all.ts'

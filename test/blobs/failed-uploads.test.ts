@@ -13,8 +13,11 @@ async function open(count: number) {
   folder.fail('put')
   const harness = await memoryHarness()
   const hf = await harness.connect({ blobs: folder.blobs, callDeadline: 200 })
-  const jobs = await Promise.all(Array.from({ length: count }, () => hf.enqueue(task, null, { retry: retry.none() })))
-  return { folder, harness, hf, jobs, small: await hf.enqueue(echo, 'small') }
+  // The short deadline is for the worker's uploads. A thousand enqueues can take longer.
+  const producer = await harness.connect({ blobs: folder.blobs })
+  const enqueue = () => producer.enqueue(task, null, { retry: retry.none() })
+  const jobs = await Promise.all(Array.from({ length: count }, enqueue))
+  return { folder, harness, hf, jobs, small: await producer.enqueue(echo, 'small') }
 }
 
 test.each<[string, (ctx: JobContext, work: () => string) => unknown]>([

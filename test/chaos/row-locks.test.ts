@@ -97,6 +97,8 @@ it(`continues the work that needs no locked row (seed ${seed})`, async () => {
   for (const queue of QUEUES.slice(1))
     await hf.setPolicy(queue, { maxPerKey: 1, fair: queue.endsWith('fair'), enqueueRate: { limit: 999, per: '1s' } })
   const old = await enqueueWave(hf, 'old', QUEUES)
+  // This take has a row in `limit_waiter` until the client closes.
+  hf.take(quota, { key: 'old-a', cost: 10, timeout: '2h' }).catch(() => {})
   for (const topic of Object.keys(TOPICS)) old.push((await hf.enqueue(plain, 'old', { topic, key: 'a' })).id)
   const neighbours = await hf.enqueueMany(Array.from({ length: 20 }, () => ({ job: plain, input: 'old' })))
   await hf.worker({ handlers, queues: [...QUEUES, ...Object.keys(TOPICS)], concurrency: 100, lease: '2m' })

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
-import { beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { NO_LIMITS } from '#dist/src/backends/shared/limits.js'
 import { findJob } from '#dist/src/cli/input/find-job.js'
 import { pauseText } from '#dist/src/cli/output/policy.js'
@@ -536,4 +536,13 @@ describe('deprecated lane names', () => {
     expect(stdout).toMatch(/^\w+ +queues /m)
     expect(stdout).not.toMatch(/\blanes?\b/)
   })
+})
+
+it('names a paused worker in the worker list', async () => {
+  const url = `sqlite:${join(folder, 'paused.db')}`
+  const hf = await connect(url, { logger: silent })
+  onTestFinished(() => hf.close())
+  await hf.worker({ id: 'w', handlers: [handle(defineJob('greet'), () => 1)], paused: true })
+  await eventually(async () => (await hf.workers()).length === 1, 'the first heartbeat')
+  expect((await runInProcess(['workers'], { HOLDFAST_URL: url })).stdout).toMatch(/^w +paused /m)
 })

@@ -19,7 +19,7 @@ import { runInProcess } from '../support/cli.ts'
 import { ServerClock } from '../support/clock/server-clock.ts'
 import { retryUntil } from '../support/event.ts'
 import { expectEventually } from '../support/expect-eventually.ts'
-import { announce, heartbeatOf } from '../support/protocol.ts'
+import { announce, heartbeatOf, put } from '../support/protocol.ts'
 import { freePort } from '../support/servers/free-port.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
@@ -222,6 +222,14 @@ describe('Redis', () => {
     expect([code, check('rights for blobs')?.status]).toEqual([1, 'wrong'])
   })
 
+  it('does not pass the memory check of a user who may not measure', async () => {
+    const hf = await connect(durable.url, { namespace: 'least', logger: silent })
+    await hf.enqueue('mail', null, { delay: '1d' })
+    await hf.close()
+    const { code, check } = await doctorWithout('+memory|usage')
+    expect([code, check('memory')]).toMatchObject([0, { status: 'note', advice: expect.stringContaining('+memory') }])
+  })
+
   it('requires WAIT if the URL sets waitReplicas', async () => {
     const { check } = await doctorWithout('+wait', '?waitReplicas=1')
     expect(check('rights')).toMatchObject({ status: 'wrong', found: 'missing: +wait' })
@@ -248,6 +256,39 @@ describe('Redis', () => {
       status: 'note',
       found: 'missing: +hgetall, +unlink, +xadd, +xlen, +xrange, +xtrim',
     })
+  })
+
+  it('fails if jobs wait for a broken worker, whose error holdfast workers shows too', async () => {
+    const namespace = fresh()
+    const raw = await openBackend(durable.url, namespace)
+    const error = { code: 'HANDLER_MODULE_INVALID', message: 'no weights' }
+    try {
+      await put(raw)
+      clock.set(120_000)
+      const problems = [{ kind: 'load_failed', type: 'task', text: 'failed to load', error }] as const
+      await announce(raw, [heartbeatOf('gpu', { problems })])
+      const { check } = await doctor(durable.url, namespace)
+      expect(check('jobs_stalled')?.status).toBe('wrong')
+      expect(check('worker_problem')?.found).toBe('gpu: failed to load: no weights')
+      const { stdout } = await runInProcess(['workers', '--namespace', namespace], { HOLDFAST_URL: durable.url })
+      expect(stdout).toContain('no weights')
+    } finally {
+      clock.set(0)
+      await raw.close()
+    }
+  })
+
+  it('sees a worker that is still loading, and so does a move', async () => {
+    const namespace = fresh()
+    const raw = await openBackend(durable.url, namespace)
+    await announce(raw, [heartbeatOf('gpu (loading)', { isLoading: true })])
+    await raw.close()
+    expect((await doctor(durable.url, namespace)).check('workers')?.found).toBe('0 live, 1 still loading (gpu)')
+    const { stdout, stderr } = await runInProcess(
+      ['move', '--to', server.url, '--allow-non-durable', '--namespace', namespace],
+      { HOLDFAST_URL: durable.url },
+    )
+    expect(stdout + stderr).toContain('worker gpu (pid 7 on a) is live')
   })
 
   it('reports queues without a worker, and workers of another version', async () => {

@@ -53,6 +53,15 @@ describe('work', () => {
     expect(await runJson(['job', id], { env })).toMatchObject({ state: 'queued', attempts: 0 })
   })
 
+  it('stops at --max-jobs or --time-limit, and waits with --wait-for-due', async () => {
+    const env = { HOLDFAST_URL: `sqlite:${join(folder, 'limits.db')}` }
+    for (const delay of ['1s', '1h']) await runJson(['enqueue', 'wait', '0', '--delay', delay], { env })
+    const work = (...flags: string[]) =>
+      runJson(['work', join(folder, 'wait.mjs'), '--wait-for-due', '2h', ...flags], { env })
+    expect(await work('--max-jobs', '1')).toEqual({ taken: 1, stopped: false })
+    expect(await work('--time-limit', '300ms')).toEqual({ taken: 0, stopped: true })
+  })
+
   it.each(['20 sheep', '-1s', 'soon'])('rejects --stop-deadline %s before it claims a job', async (deadline) => {
     const env = { HOLDFAST_URL: `sqlite:${join(folder, 'refused.db')}` }
     const { code, stdout, stderr } = await startCli(['work', './wait.mjs', '--stop-deadline', deadline], {

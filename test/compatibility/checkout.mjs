@@ -7,8 +7,13 @@ import { fileURLToPath } from 'node:url'
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 /** Tests that check the version or the entry points read `package.json`, so it belongs to the product. */
 const PRODUCT = ['package.json', 'src', 'workers']
-/** This helper asserts nothing. Its version in 0.9.0 leaks a connection per test, which adds up in a shared process. */
-const THREAD_HOST = 'test/support/reuse/thread-host.mjs'
+/** These helpers assert nothing, and the current versions replace those of the release. */
+const HELPERS = [
+  // In 0.9.0 it leaks a connection per test, which adds up in a shared process.
+  'test/support/reuse/thread-host.mjs',
+  // In 0.9.0 its imitation of Redis answers every GET with 1, so the peers cannot elect a lookout.
+  'test/support/virtual-fleet.ts',
+]
 const DEPENDENCIES = ['node_modules', 'test/optional/node_modules']
 
 /** @param {string} commit @param {string} folder */
@@ -33,7 +38,8 @@ export function installCurrentBuild(folder) {
     cpSync(join(ROOT, path), join(folder, path), { recursive: true })
   }
   cpSync(process.env.HOLDFAST_DIST ?? join(ROOT, 'dist'), join(folder, 'dist'), { recursive: true })
-  cpSync(join(ROOT, THREAD_HOST), join(folder, THREAD_HOST))
+  // A test requires the page to name every route, including new ones. The check of public names finds a removed route.
+  for (const path of [...HELPERS, 'docs/reference/dashboard-api.md']) cpSync(join(ROOT, path), join(folder, path))
   for (const path of DEPENDENCIES) if (existsSync(join(ROOT, path))) symlinkSync(join(ROOT, path), join(folder, path))
 }
 

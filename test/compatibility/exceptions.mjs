@@ -1,6 +1,7 @@
 /**
  * The tests of each release that must fail on the current build, because they assert a wrong result that has since
- * been corrected. Any other failure is a break: fix the product instead of listing the test here.
+ * been corrected, or depend on the exact SQL schema. Any other failure is a break: fix the product instead of listing
+ * the test here.
  *
  * @typedef {object} Exception
  * @property {string} file The test file, such as `test/conformance/steps/steps.test.ts`.
@@ -12,6 +13,21 @@
  */
 export const EXCEPTIONS = {
   '0.9.0': [
+    ...['PostgreSQL', 'SQLite'].map((store) => ({
+      file: 'test/released/schema.test.ts',
+      title: `the routines of '${store}' change only together with a migration`,
+      corrects: 'No result. The test records the number of the last migration, which every new migration changes.',
+    })),
+    {
+      file: 'test/chaos/row-locks.test.ts',
+      title: 'continues the work that needs no locked row (seed 1)',
+      corrects: 'No result. The test waits for a row in every table, and nothing in it fills the new `limit_waiter`.',
+    },
+    {
+      file: 'test/redis/archive/archive-faults.test.ts',
+      title: 'loses no value and leaves no key (seed 1)',
+      corrects: 'A replayed dead letter read exactly like an open one, so a repair did not show.',
+    },
     ...['killed', 'stopped'].map((fault) => ({
       file: 'test/runtime/periodic-tasks.test.ts',
       title: `an idle fleet > checks the memory once at first, and after a holder is ${fault}`,

@@ -325,3 +325,15 @@ test.each([
   const findings = findingsFor({ queued: 1, oldestMs: 10 * MINUTE, workers })
   expect(rows.map((row) => queueState(row, findings, NOW).description)).toEqual([expect.stringContaining(advice)])
 })
+
+test('names the paused workers that could run the ready jobs', () => {
+  const backlog = { queued: 1, oldestMs: MINUTE, minutes: [ended('send', { completed: 1 })] }
+  for (const [others, kind, text] of [
+    [[], 'no_worker', 'worker w-1 is paused'],
+    [[worker({ id: 'w-2', isPaused: true })], 'no_worker', '2 workers are paused'],
+    [[worker({ id: 'w-2', types: ['other'] })], 'no_handler', 'worker w-1 is paused'],
+  ] as const)
+    expect(findingsFor({ ...backlog, workers: [worker({ isPaused: true }), ...others] })).toMatchObject([
+      { kind, text: expect.stringContaining(text), advice: expect.stringContaining('worker.resume()') },
+    ])
+})

@@ -132,12 +132,12 @@ test('autoscaling: a client without a worker exports the series of the KEDA quer
     // Any scrape omits the store's series if the store is slow to answer.
     const metrics = await eventually(async () => {
       const text = await exporter.metrics()
-      return text.includes('\nholdfast_workers{') && text
+      return text.includes('\nholdfast_queue_demand{') && text
     }, 'the series of the store')
     return selectors.map((selector) => selectValues(metrics, selector))
   }
-  // The query falls back to its second selector while the queue has no series.
-  expect(await scrape()).toEqual([[], [0, 0, 0]])
+  // The second selector needs a series even in an empty store.
+  expect(await scrape()).toEqual([[0], [0]])
 
   const hf = await connect(url)
   onTestFinished(() => hf.close())
@@ -145,5 +145,5 @@ test('autoscaling: a client without a worker exports the series of the KEDA quer
   await hf.enqueue('greet', {}, { delay: 1 })
   await hf.enqueue('greet', {}, { delay: '1h' })
   await hf.enqueue('greet', {}, { queue: 'other' })
-  await expectEventually(async () => (await scrape())[0]).toEqual([2, 0])
+  await expectEventually(async () => (await scrape())[0]).toEqual([2])
 })

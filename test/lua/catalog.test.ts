@@ -55,7 +55,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   key_change: 'an operator may need to pause or resume a key just then; writes one record per key',
   key_maintain: 'removes the state of idle keys, and indexes jobs so that workers can reach them',
   key_refund: 'is part of a claim; updates records in place',
-  limit_change: 'jobs that wait for a limit must finish; writes one expiring record per key',
+  limit_change: 'jobs that wait for a limit must finish; writes one record per key, and one entry per waiter',
   move_mark: 'a full server is a reason to move; writes a few short strings',
   move_slot: 'a full server is a reason to move; writes a few fields',
   outbox_trim: 'removes relayed jobs',

@@ -70,7 +70,7 @@ export class Queue {
     if (name === 'queue_stats')
       return [
         ...['meta', 'fifo', 'ready', 'scheduled', 'retrying', 'leases'],
-        ...['completed', 'cancelled', 'dlq', 'parked', 'waits'],
+        ...['completed', 'cancelled', 'dlq', 'parked', 'waits', 'stepped', 'closed_stepped'],
       ].map((role) => this.key(role))
     if (name === 'queue_newest')
       return ['defs', 'run', 'fifo', 'aside', 'leases', 'completed', 'cancelled', 'dlq'].map((role) => this.key(role))

@@ -1,5 +1,5 @@
 /** The Redis side of `holdfast move`, as a user with the documented permissions: closing, clearing and rare records. */
-import { defineJob, handle } from 'holdfast'
+import { defineJob, defineLimit, handle } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { MOVE_PAGE } from '#dist/src/backends/mover.js'
 import type { MovedJob, MovedQueue } from '#dist/src/backends/protocol/index.js'
@@ -176,4 +176,25 @@ test('a full server can be left, with its named limits and the keys of jobs that
     records: { limit: { count: 1 } },
   })
   expect((await (await openSide(cluster.url, 'full')).hf.enqueue('task', 1, { idempotencyKey: 'charge' })).id).toBe(id)
+})
+
+test('the waiters of a named limit survive a move, in keys that no volatile policy evicts', async () => {
+  const limit = defineLimit('api', [{ limit: 5, per: '1d' }])
+  const handlers = [handle(defineJob('call'), (_, ctx) => ctx.take(limit))]
+  const { hf } = await open('waiters')
+  await hf.pauseLimit(limit, { for: '1d' })
+  await hf.enqueueMany([1, 2, 3].map((input) => ({ job: 'call', input })))
+  await hf.runUntilEmpty({ handlers })
+  await hf.close()
+  const keys = (await server.command('KEYS', 'hf:{waiters}:named_limit*')) as string[]
+  expect(await Promise.all(keys.map((key) => server.command('PTTL', key)))).toEqual([-1, -1, -1, -1])
+  const folder = await ServerFolder.make('waiters')
+  onTestFinished(() => folder.remove())
+  const file = `sqlite:${folder.path}/jobs.db`
+  await moveStore({ from: server.url, to: file, namespace: 'waiters', logger: silent })
+  await moveStore({ from: file, to: cluster.url, namespace: 'waiters', logger: silent })
+  const target = (await openSide(cluster.url, 'waiters')).hf
+  await target.resumeLimit(limit)
+  await target.runUntilEmpty({ handlers })
+  expect((await target.stats()).counts).toMatchObject({ completed: 3 })
 })

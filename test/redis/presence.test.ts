@@ -130,6 +130,7 @@ describe.concurrent('outages and idle periods', () => {
     const queues = Array.from({ length: queueCount }, (_, index) => `lane-${index}`)
     // Put a job in every queue first, because queues that were never used need no polling.
     await hf.enqueueMany(queues.map((queue) => ({ job: task, input: null, options: { queue } })))
+    const startup = await commandsOf(server)
     await hf.worker({ handlers: [handle(task, () => {})], queues })
     await retryUntil(async (see) => {
       const { counts, total } = await hf.stats()
@@ -144,6 +145,9 @@ describe.concurrent('outages and idle periods', () => {
       const isCounted = await server.command('EXISTS', `hf:{${stage.namespace}}:series_names`)
       return isCounted === 1
     }, 'what ended is counted')
+    // The first check for expired leases may follow that heartbeat. It also loads its script and lists the queues.
+    await retryUntil(() => startup.commands.some((line) => line.includes('named_limit::index')), 'a lease check')
+    startup.end()
     const { commands, end } = await commandsOf(server)
     await setTimeout(WINDOW_MS)
     end()

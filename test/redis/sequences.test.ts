@@ -169,6 +169,15 @@ describe('the relay', () => {
       expect(await members(queue)).toEqual(idsOf(jobs))
     })
 
+    it('creates demand for a worker until its jobs are delivered', async () => {
+      await leaveInOutbox('far')
+      const { backend } = await startProcess(() => false)
+      const handoffs = async () => (await backend.call('queue.demand', { queues: [], rateLimited: [] })).handoffs
+      expect(await handoffs()).toEqual(['default'])
+      await reap()
+      expect(await handoffs()).toEqual([])
+    })
+
     it('is not overtaken by an entity in a third queue', async () => {
       const jobs = [await leaveInOutbox('far'), message('far')]
       await put(healthy, { queue: 'third' })

@@ -96,6 +96,8 @@ export const describeEvents = sceneSuite<Saved>('events', (fixture, { ids, event
     const { jobs } = await hf.list({ queue: 'shipments', state: 'completed' })
     expect(jobs).toMatchObject([{ replayOf: ids['dead shipment'] }])
     expect(await Promise.all(jobs.map(({ id }) => resultOf(id)))).toEqual(['Main Street'])
+    await hf.maintain()
+    expect(await hf.stats('shipments')).toMatchObject({ counts: { dlq: 1 }, replayed: 1 })
   })
 
   test("a pending change of a chat's history applies once", async () => {

@@ -46,7 +46,7 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
     }
     for (const [round, [firstDist, secondDist]] of bothOrders().entries()) {
       const [first, second] = [await openApp(firstDist, `round${round}`), await openApp(secondDist, `round${round}`)]
-      await first.hf.take(first.api, { cost: 3 })
+      const grant = await first.hf.take(first.api, { cost: 3 })
       await first.hf.sendEvent(first.paid, 'early', 1)
       const jobs = [await first.hf.enqueue('order', 'late')]
       const call = await first.hf.enqueue('call', 'waiter')
@@ -59,7 +59,38 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
       expect(await Promise.all(jobs.map((job) => job.result({ timeout: 0 })))).toEqual([2, 1])
       expect(await second.hf.get(call.id)).toMatchObject({ state: 'scheduled' })
       expect(await second.hf.limitUsage(second.api)).toMatchObject({ waiting: 1, windows: [{ used: 3 }] })
+
+      // The first build finishes the job that now waits with a ticket of the second.
+      await grant.settle(0)
+      await first.hf.retryNow(call.id).catch(() => null)
+      await first.work()
+      expect(await first.hf.get(call.id)).toMatchObject({ state: 'completed' })
     }
+  })
+
+  test.each(Object.entries(CHAOS_STORES))('agree on replayed dead letters on %s', async (_, openStore) => {
+    const store = await openStore()
+    onTestFinished(() => store.stop())
+    const { hf: previous } = await open(previousDist(), store.url)
+    const { hf, build } = await open(CURRENT_DIST, store.url)
+    const [caller, task] = [build.defineJob<number>('caller'), build.defineJob<number>('task')]
+    const handlers = [
+      build.handle(caller, (input, ctx) => ctx.invoke('call', task, input)),
+      build.handle(task, () => Promise.reject(new build.PermanentError('down'))),
+    ]
+    const [first, second] = [await hf.enqueue(caller, 1), await hf.enqueue(task, 2), await hf.enqueue(task, 3)]
+    await hf.runUntilEmpty({ handlers })
+    await hf.replay(first.id)
+    await previous.replay(second.id)
+    await hf.maintain()
+    expect(await hf.stats()).toMatchObject({ counts: { dlq: 4 }, replayed: 3 })
+    await previous.remove(first.id)
+    expect(await hf.stats()).toMatchObject({ counts: { dlq: 3 }, replayed: 2 })
+    expect(await previous.replayMany({}, { dryRun: true })).toMatchObject({ done: 1, skipped: 2 })
+    await previous.purge('default', { state: 'dlq' })
+    await hf.runUntilEmpty({ handlers })
+    const { counts, replayed } = await hf.stats()
+    expect([counts.dlq, replayed]).toEqual([3, undefined])
   })
 
   test('each build reads, extends and restores the Redis archive of the other', async () => {

@@ -116,6 +116,22 @@ describe('an idle fleet', () => {
     },
   )
 
+  test('checks a server without a memory limit every 15 s, until it gets a limit', async () => {
+    let checks = 0
+    const isNearlyFull = async (): Promise<boolean> => {
+      checks += 1
+      return false
+    }
+    const archive = { isUnlimited: true, isNearlyFull } as Archive
+    const fleet = newFleet({ archive })
+    await fleet.add()
+    await fleet.run(21_000)
+    expect(checks).toBe(2)
+    Object.assign(archive, { isUnlimited: false })
+    await fleet.run(20_000)
+    expect(checks).toBe(4)
+  })
+
   test('tries again after a round that could not make room', async () => {
     let rounds = 0
     const shortenHistory = async () => {

@@ -23,6 +23,31 @@ test.each([false, true])('a run maintains once a minute, and for at most 5 s (th
   expect(calls).toBe(1)
 })
 
+test('short runs recover the job of a lost worker in a queue without finished jobs', async () => {
+  let isCutOff = false
+  const { client, world } = virtualClient((store) => ({
+    call: (type, request) => (isCutOff ? new Promise(() => {}) : store.call(type, request)),
+  }))
+  await settledAt(world, client.enqueue('a', 1))
+  const cutOff = handle(defineJob('a'), () => {
+    isCutOff = true
+  })
+  const worker = client.worker({ handlers: [cutOff] })
+  await settledAt(world, worker)
+  await world.run(world.time + 1_000, () => isCutOff)
+  await settledAt(world, (await worker).stop({ deadline: 0 }))
+  await world.run(world.time + 120_000, () => false)
+  isCutOff = false
+  const counts = async () => {
+    const stats = client.stats()
+    await settledAt(world, stats)
+    return (await stats).counts
+  }
+  expect(await counts()).toMatchObject({ running: 1 })
+  for (let run = 0; run < 2; run++) await settledAt(world, client.runUntilEmpty({ handlers, maxJobs: 1 }))
+  expect(await counts()).toMatchObject({ running: 0, completed: 1 })
+})
+
 test('a long run maintains beside its jobs, and ends 5 s after them although the store hangs', async () => {
   const calledAt: number[] = []
   const { client, process, world, warnings } = virtualClient(

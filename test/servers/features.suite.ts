@@ -482,6 +482,7 @@ export function featureSuite(urlOf: () => string): void {
     for (const path of ['overview', 'lanes', 'workers', 'schedules', 'topics', 'streams', 'causes']) await api(path)
     expect(await api('jobs?state=queued')).toMatchObject({ jobs: [{ id: job.id }] })
     expect(await hf.metrics()).toMatch(/^holdfast_lane_jobs\{.*state="queued".*\} 1$/m)
+    await expectEventually(() => hf.metrics()).toMatch(/^holdfast_queue_demand\{.*\} 1$/m)
     await api(`jobs/${job.id}/cancel`, {})
     await stateOf(hf, job.id).toBe('cancelled')
   })

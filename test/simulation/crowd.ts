@@ -1,7 +1,9 @@
 /** Simulated processes that share a store over a faulty network. They crash, pause and restart until the faults end. */
+import { expect } from 'vitest'
 import { type Faults, FaultyBackend, NO_FAULTS, type SimulatedStore } from './faulty-backend.ts'
 import type { SeededRandom } from './random.ts'
 import type { VirtualProcess, World } from './virtual-time.ts'
+import { WaitingRules } from './waiting-rules.ts'
 
 export interface Incarnation {
   readonly process: VirtualProcess
@@ -23,6 +25,8 @@ export interface Crowd {
 }
 
 const PROCESSES = 3
+/** After the faults, a lost call still has to time out, and a poll has to make up for the lost hints. */
+const RECOVERY_MS = 13_000
 
 export async function runCrowd(crowd: Crowd): Promise<void> {
   const { world, store, random, faultyMs, calmMs, begin, incidents = [] } = crowd
@@ -70,5 +74,12 @@ export async function runCrowd(crowd: Crowd): Promise<void> {
       if (each.process.isPaused) each.process.resume()
     }
   })
-  await world.run(faultyMs + calmMs)
+  await runCalmly(store, faultyMs + calmMs, faultyMs)
+}
+
+/** Lets time pass after the faults that ended at `healedAtMs`, and checks the rules for waiting jobs. */
+export async function runCalmly(store: SimulatedStore, untilMs: number, healedAtMs: number): Promise<void> {
+  const rules = new WaitingRules(store, NO_FAULTS.delayMs)
+  await rules.run(untilMs, healedAtMs + RECOVERY_MS)
+  expect(rules.violations).toEqual([])
 }

@@ -8,8 +8,9 @@ import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.j
 import type { LeaseTerms } from '#dist/src/backends/lease/lease-policy.js'
 import { MEMORY_CAPABILITIES } from '#dist/src/backends/memory/backend.js'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
-import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { localSubscription, neverChanges } from '#dist/src/backends/shared/local.js'
+import { runAndWake } from '#dist/src/backends/memory/wake-hints.js'
+import type { Heartbeat, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
+import { hintOthers, localSubscription, neverChanges } from '#dist/src/backends/shared/local.js'
 import { withDeadline } from '#dist/src/core/clock.js'
 import { type ErrorCode, HoldfastError } from '#dist/src/core/errors.js'
 import { type Fact, factsOf } from './history.ts'
@@ -61,6 +62,11 @@ export class SimulatedStore {
   isDown = false
   private readonly store: MemoryStore
   private readonly listeners = new Set<HintListener>()
+  readonly processes = new Map<string, VirtualProcess>()
+  /** When each worker last claimed or acknowledged a job, and when a job of each queue was last claimed. */
+  readonly lastJobAt = new Map<string, number>()
+  readonly lastStartAt = new Map<string, number>()
+  private readonly heartbeats = new Map<string, Heartbeat & { readonly origin: string }>()
 
   constructor(world: World) {
     this.world = world
@@ -76,16 +82,36 @@ export class SimulatedStore {
     const storeNow = this.clock.now()
     if (type === 'job.ackAndClaim') this.noteMerge(request as Request<'job.ackAndClaim'>)
     try {
-      const reply = (this.store.handlers[type] as (request: Request<T>) => Reply<T>)(request)
+      const reply = runAndWake(this.store, type, request, (queue) => {
+        for (const listener of this.listeners) listener(queue)
+      })
       this.facts.push(...factsOf({ at: this.world.time, ...from, type, request, reply }, storeNow))
-      if (type === 'job.enqueue' || type === 'job.promote' || type === 'queue.policy') {
-        for (const listener of this.listeners) listener(null)
-      }
+      if (type === 'worker.heartbeat') this.noteHeartbeats(request as Request<'worker.heartbeat'>, from.origin)
+      if (type === 'job.ackAndClaim')
+        this.noteWork(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>)
       return reply
     } catch (error) {
       this.failures.push(error)
       throw error
     }
+  }
+
+  private noteHeartbeats({ workers, stoppedWorkerIds }: Request<'worker.heartbeat'>, origin: string): void {
+    for (const worker of workers) this.heartbeats.set(worker.id, { ...worker, origin })
+    for (const id of stoppedWorkerIds) this.heartbeats.delete(id)
+  }
+
+  private noteWork({ acks }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
+    const jobs = claimResults.flatMap((result) => result.jobs)
+    for (const { token } of [...acks, ...jobs])
+      this.lastJobAt.set(token.split(':').slice(1, -1).join(':'), this.world.time)
+    for (const { queue } of jobs) this.lastStartAt.set(queue, this.world.time)
+  }
+
+  /** Unlike the store's worker list, this omits a worker as soon as its process has ended. */
+  liveWorkers(): readonly Heartbeat[] {
+    const isRunning = (origin: string): boolean => this.processes.get(origin)?.isKilled === false
+    return [...this.heartbeats.values()].filter(({ origin, isStopping }) => !isStopping && isRunning(origin))
   }
 
   private noteMerge({ claims, acks }: Request<'job.ackAndClaim'>): void {
@@ -104,9 +130,10 @@ export class SimulatedStore {
     return (this.store.handlers[type] as (request: Request<T>) => Reply<T>)(request)
   }
 
-  listen(listener: HintListener): () => void {
+  listen(listener: HintListener): HintSubscription {
     this.listeners.add(listener)
-    return () => this.listeners.delete(listener)
+    const handOver = (): void => hintOthers(this.listeners, listener)
+    return { ...localSubscription(() => this.listeners.delete(listener)), handOver }
   }
 }
 
@@ -144,6 +171,7 @@ export class FaultyBackend implements Backend {
   constructor(process: VirtualProcess, store: SimulatedStore, options: FaultyOptions) {
     this.process = process
     this.store = store
+    store.processes.set(process.name, process)
     this.ownFaults = options.faults
     this.random = options.random
     this.limits.hasCostlyCalls = options.hasCostlyCalls
@@ -254,10 +282,9 @@ export class FaultyBackend implements Backend {
   }
 
   subscribe(_queues: readonly string[], listener: HintListener): HintSubscription {
-    const stop = this.store.listen((queue) => {
+    return this.store.listen((queue) => {
       if (!this.random.chance(this.faults.dropHints)) this.process.set(() => listener(queue), this.travel())
     })
-    return localSubscription(stop)
   }
 
   /** All completion hints are dropped here, so waiters must poll. */
@@ -266,6 +293,7 @@ export class FaultyBackend implements Backend {
   }
 
   close(): Promise<void> {
+    this.store.processes.delete(this.process.name)
     return Promise.resolve()
   }
 }

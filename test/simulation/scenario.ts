@@ -220,6 +220,14 @@ const longestAct = ({ acts, timeoutMs }: PlannedJob): number => {
   return Math.max(timeoutMs ?? 0, ...times)
 }
 
+/** The time after the faults in which lost calls time out, handlers without a lease end, and every worker polls. */
+export function recoveryMs({ weather, jobs, callDeadlineMs, pollMs, faults, topic }: Scenario): number {
+  const stormMs = weather === 'storm' ? Math.max(faults.lateMs, ...jobs.map(longestAct)) : 0
+  // Without hints, one worker reads the partitions after its heartbeat, and two more heartbeats tell the others.
+  const layoutMs = topic !== null && (weather === 'storm' || topic.change !== null) ? 16_500 : 0
+  return layoutMs + stormMs + callDeadlineMs + 1.2 * pollMs
+}
+
 /**
  * The time in which all jobs must finish after the faults. It covers lease expiry and reaping, call timeouts, retry
  * delays, and the remaining work, at worst in a single slot.

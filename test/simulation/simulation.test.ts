@@ -56,6 +56,10 @@ const SOMETIMES: Readonly<Record<string, number>> = {
   'postponed job': 50,
   'postponed key': 50,
   'postponed queue': 50,
+  'explained paused': 3,
+  'explained behind_head': 5,
+  'explained limit': 5,
+  'explained key_limit': 5,
 }
 
 const simulate = (seed: number): Promise<Outcome> => new System(planScenario(seed)).run()

@@ -10,7 +10,7 @@ import { isHoldfastError, PermanentError } from '#dist/src/core/errors.js'
 import { defineJob, type HookInput, handle, type JobContext, type Keep, retry } from '#dist/src/index.js'
 import { seeds } from '../support/seeds.ts'
 import { silent } from '../support/silent.ts'
-import { type Incarnation, runCrowd } from './crowd.ts'
+import { type Incarnation, runCalmly, runCrowd } from './crowd.ts'
 import { type Faults, FaultyBackend, NO_FAULTS } from './faulty-backend.ts'
 import { SeededRandom } from './random.ts'
 import { BARE_TYPE, type Emitted, HOOK_TYPES, hasEnded, SubJobStore, type TrackedJob } from './sub-job-store.ts'
@@ -263,7 +263,7 @@ class Simulation {
     for (let round = 0; round < rounds && describe().length > 0; round++) {
       this.store.jumpClock(jumpMs)
       onRound()
-      await this.world.run(this.world.time + ROUND_MS)
+      await runCalmly(this.store, this.world.time + ROUND_MS, FAULTY_MS)
     }
     return describe()
   }

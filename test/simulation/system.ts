@@ -39,13 +39,16 @@ import {
 } from './job-features.ts'
 import { checkLimits, checkRatePerKey, concurrencyKeyOf } from './limits.ts'
 import { SeededRandom } from './random.ts'
-import { type Act, type Incident, livenessBoundMs, type PlannedJob, type Scenario } from './scenario.ts'
+import { type Act, type Incident, livenessBoundMs, type PlannedJob, recoveryMs, type Scenario } from './scenario.ts'
 import { checkOrder, customerOf } from './topics.ts'
 import { type VirtualProcess, World } from './virtual-time.ts'
+import { WaitingRules } from './waiting-rules.ts'
 
 const EVENT_BUDGET = 300_000
 /** How often a run checks whether all jobs have finished, in virtual time. */
 const LOOK_MS = 250
+/** Hints make a worker read the partitions of its topics, but at most once in this time. */
+const RESIZE_MS = 1_000
 
 interface Input {
   readonly acts: readonly Act[]
@@ -108,11 +111,22 @@ export class System {
     for (const index of scenario.slots.keys()) this.boot(index)
     for (const job of scenario.jobs) world.after(job.at, () => this.produce(job, this.featuresOf(job.ref)))
     for (const incident of scenario.incidents) world.after(incident.at, () => this.injectIncident(incident))
-    await world.run(scenario.healAt)
+    const rules = new WaitingRules(this.store, this.losesWakeUps ? NO_FAULTS.delayMs : scenario.faults.delayMs)
+    const { change = null } = scenario.topic ?? {}
+    const resizedAt = change === null ? 0 : change.at + RESIZE_MS
+    const checkFrom = this.losesWakeUps ? scenario.healAt + recoveryMs(scenario) : resizedAt
+    await rules.run(scenario.healAt, checkFrom)
     this.heal()
     const deadline = scenario.healAt + livenessBoundMs(scenario)
-    for (let at = scenario.healAt; at < deadline && !this.isDrained(); at += LOOK_MS) await world.run(at + LOOK_MS)
+    for (let at = scenario.healAt; at < deadline && !this.isDrained(); at += LOOK_MS)
+      await rules.run(at + LOOK_MS, checkFrom)
+    this.violations.push(...rules.violations)
     return this.judge(world.startMs + deadline)
+  }
+
+  private get losesWakeUps(): boolean {
+    const { weather, faults, incidents } = this.scenario
+    return weather !== 'calm' || faults.dropHints > 0 || incidents.length > 0
   }
 
   private limit(): void {
@@ -183,7 +197,7 @@ export class System {
       ...{
         lease: scenario.leaseMs,
         maxBlocked: scenario.maxBlockedMs,
-        poll: scenario.pollMs,
+        poll: this.losesWakeUps ? scenario.pollMs : '1h',
         reap: scenario.reapMs,
         killGrace: scenario.killGraceMs,
       },

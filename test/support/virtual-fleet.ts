@@ -21,11 +21,16 @@ const after = (process, ms) => new Promise((resolve) => process.set(resolve, ms)
 function redisLists(server) {
   const tokens = new Map()
   const blocked = []
+  const strings = new Map()
   return (platform) => {
     const servers = {
       isWaiting: false,
       facts: () => ({}),
-      command: async () => 1,
+      command: async (name, key, [, value]) => {
+        await after(server, ONE_WAY_MS)
+        if (name === 'SET') strings.set(key, value)
+        return strings.get(key) ?? null
+      },
       run: async (_script, [list], [limit]) => {
         await after(server, ONE_WAY_MS)
         const index = blocked.findIndex(({ lists }) => lists.includes(list))

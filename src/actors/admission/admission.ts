@@ -30,7 +30,7 @@ import {
 } from './capacity.ts'
 import { ClaimPlanner, type PrefetchTarget } from './claim-plan.ts'
 import { Lookahead } from './lookahead.ts'
-import { ModelLoader, type ModelLoaderOptions } from './model-loader.ts'
+import { ModelLoader, type ModelLoaderOptions, type RunningLoad } from './model-loader.ts'
 import { Reservation } from './reservation.ts'
 
 interface AdmissionOptions extends ModelLoaderOptions {
@@ -290,6 +290,10 @@ export class Admission implements Collaborator, StartLimits {
     const held = this.capacity.sum(actors.flatMap((actor) => this.#handlerOf(actor) ?? []))
     const remaining = add(new Map(this.capacity.total), held, -1)
     return handlers.filter((handler) => held.size > 0 && this.#planner.shortageOf(handler, remaining) !== null)
+  }
+
+  get loads(): readonly RunningLoad[] {
+    return [...this.#loader.loads]
   }
 
   usedOf(resource: string): number {

@@ -35,7 +35,14 @@ interface ClaimFacts {
   reserver(): AnyHandler | undefined
 }
 
+export interface RunningLoad {
+  readonly types: readonly string[]
+  readonly startedAt: number
+  readonly previousLoadMs: number
+}
+
 export class ModelLoader {
+  readonly loads = new Set<RunningLoad>()
   readonly #options: ModelLoaderOptions
   readonly #claims: ClaimFacts
   #states: readonly ModelState[] = []
@@ -230,7 +237,10 @@ export class ModelLoader {
     this.#checking?.delete(state)
     this.#loading.push(state)
     const [wasCold, previousLoadMs] = [state.isCold, state.model.loadMs]
+    const load = { types: state.handlers.map(({ contract }) => contract.type), startedAt: this.#now, previousLoadMs }
+    this.loads.add(load)
     const failure = await state.model.addCopy(isRetry)
+    this.loads.delete(load)
     this.#loading.splice(this.#loading.indexOf(state), 1)
     add(capacity.booked, booked, -1)
     if (this.#isStopped) return

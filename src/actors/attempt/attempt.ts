@@ -26,6 +26,7 @@ import type { CallbackUrls } from '../../steps/callback-urls.ts'
 import type { OpenTransaction } from '../../transactions/caller-transaction.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import type { LimitCalls } from '../kernel/limit-calls.ts'
+import type { LimitRanks } from '../kernel/limit-ranks.ts'
 import type { SpanSwitch } from '../kernel/spans.ts'
 import type { DevicePool } from '../pool/device-pool.ts'
 import type { LostSlots } from '../pool/lost-slots.ts'
@@ -82,7 +83,7 @@ export interface AttemptEnvironment extends Pick<ActorServices, 'backend' | 'clo
   readonly pauses: RateLimitPauses
   readonly limits: LimitCalls
   /** The runs that keep their slots during a short wait for a named limit, and how many may do so. */
-  readonly limitWaiters: { readonly runs: Set<object>; readonly max: () => number }
+  readonly limitWaiters: { readonly runs: Set<object>; readonly max: () => number; readonly ranks: LimitRanks }
   readonly unreadableJobs: UnreadableJobs
   readonly tempDirs: TempDirs
   readonly transaction: OpenTransaction | null

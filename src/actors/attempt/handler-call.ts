@@ -56,6 +56,8 @@ export class HandlerCall {
   thread: ThreadRun | null = null
   /** Settles when an asynchronous inline handler has finished. */
   inlineResult: PromiseLike<unknown> | null = null
+  /** Set if the job is part of a batch. Returns the promises that settle when its handler and hooks have finished. */
+  declare batchResults?: () => readonly PromiseLike<unknown>[]
   /** Null if the worker has no `run` hooks, and until the input is validated. */
   middleware: MiddlewareCall | null = null
 

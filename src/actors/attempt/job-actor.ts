@@ -76,6 +76,8 @@ export interface JobHooks {
   readonly slots?: SlotLender | undefined
   /** Called if the job is aborted before it has started. */
   readonly onAbortedEarly?: (actor: JobActor) => void
+  /** Called if the job is released because its handler's module did not load. */
+  readonly onUnloaded?: () => void
   readonly extensions: AttemptExtensions
   /** Decides the ack of a run that a shutdown has interrupted before it made progress. Never rejects. */
   readonly ackInterruption: (actor: JobActor, release: Extract<Ack, { kind: 'release' }>) => Promise<Ack>
@@ -165,6 +167,11 @@ export class JobActor implements CallOwner, Member {
   get inlineResult(): PromiseLike<unknown> | null {
     if (this.call === null || this.isInThread) return null
     return this.call.middleware?.handlerFinished ?? this.call.inlineResult
+  }
+
+  /** Like `inlineResult`, for the job's middleware and the handler of its batch. */
+  get otherResults(): readonly PromiseLike<unknown>[] {
+    return this.call?.batchResults?.() ?? this.call?.middleware?.hooksFinished ?? []
   }
 
   get deadlineInMs(): number | null {
@@ -433,6 +440,7 @@ export class JobActor implements CallOwner, Member {
     const handlerFailure = isCutOff && !this.wasSignalled ? (this.updateBuffer?.steps?.failure ?? null) : null
     // A shutdown, or a handler module that did not load, is not the job's fault. Both release the job.
     const shouldRelease = reason === null ? isUnloaded : reason.code === 'SHUTTING_DOWN'
+    if (shouldRelease && isUnloaded) this.hooks.onUnloaded?.()
     if (reason?.code === 'LEASE_LOST') this.end(null)
     else if (handlerFailure !== null) this.fail(handlerFailure)
     else if (shouldRelease) this.end(ackRelease(this.env, this.job, this.elapsedMs()))

@@ -32,6 +32,8 @@ export class MiddlewareChain {
   isInHandler = false
   /** Resolves when the handler has returned or thrown, and never rejects. Null until the handler is called. */
   handlerFinished: Promise<void> | null = null
+  /** Like `handlerFinished`, for each hook that was called. */
+  readonly hooksFinished: Promise<void>[] = []
   readonly #parts: ChainParts
   readonly #job: RunningJob
   #isSuspended = false
@@ -103,7 +105,10 @@ export class MiddlewareChain {
       return result
     }
     try {
-      await middleware.run?.(this.#job, next)
+      await new Promise<void>((resolve, reject) => {
+        const returned = Promise.resolve(middleware.run?.(this.#job, next))
+        this.hooksFinished.push(returned.then(() => resolve(), reject))
+      })
     } finally {
       hasReturned = true
       // The attempt keeps its slot and its lease for as long as the handler runs.

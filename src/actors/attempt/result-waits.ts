@@ -23,13 +23,17 @@ export interface ResultWait {
 }
 
 let markerCount = 0
+const markers = new WeakMap<PromiseLike<unknown>, string>()
 
 /**
- * Awaits the handler in a function with a unique name, and returns that name: the handler's marker. Call it once per
- * handler, because a stack trace ends at a promise with two listeners.
+ * Awaits the handler in a function with a unique name, and returns that name: the handler's marker. Each handler is
+ * awaited only once, because a stack trace ends at a promise with two listeners.
  */
 export function markHandler(finished: PromiseLike<unknown>): string {
+  const known = markers.get(finished)
+  if (known !== undefined) return known
   const marker = `${MARKER_PREFIX}${++markerCount}`
+  markers.set(finished, marker)
   const awaitHandler = async (): Promise<void> => void (await finished)
   Object.defineProperty(awaitHandler, 'name', { value: marker })
   awaitHandler().catch(() => {})
@@ -43,6 +47,20 @@ function findMarker(): string | null {
   const { stack } = new Error()
   Reflect.set(Error, 'stackTraceLimit', stackTraceLimit)
   return MARKER_PATTERN.exec(String(stack))?.[0] ?? null
+}
+
+interface MarkableAttempt {
+  readonly inlineResult: PromiseLike<unknown> | null
+  readonly otherResults: readonly PromiseLike<unknown>[]
+}
+
+/** Returns true if the handler, a step or a middleware of one of the attempts awaits the caller. */
+export async function isAwaitedByHandler(attempts: readonly MarkableAttempt[]): Promise<boolean> {
+  const results = attempts.flatMap(({ inlineResult, otherResults }) => [inlineResult, ...otherResults])
+  const own: readonly unknown[] = [...attempts, ...results.filter((result) => result !== null).map(markHandler)]
+  // A stack trace lists the awaiting functions only after an `await`.
+  await Promise.resolve()
+  return own.includes(findMarker() ?? currentStepOwner())
 }
 
 export class ResultWaits {

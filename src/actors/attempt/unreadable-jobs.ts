@@ -6,6 +6,7 @@ import type { BlobError, ClaimedJob, Heartbeat } from '../../backends/protocol/i
 import type { Clock } from '../../core/clock.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Warn } from '../../core/telemetry.ts'
+import type { WorkerProblem } from '../../core/worker-problem.ts'
 import { isMissingBlob } from '../kernel/blobs.ts'
 
 const DELAY_MIN_MS = 5_000
@@ -24,6 +25,7 @@ export class UnreadableJobs {
   readonly #onNewType: () => void
   readonly #lastSeenByType = new Map<string, number>()
   readonly #blobErrorByType = new Map<string, { readonly message: string; readonly until: number }>()
+  readonly #problemByType = new Map<string, { readonly problem: WorkerProblem; readonly until: number }>()
   #lastDueAt = Number.NEGATIVE_INFINITY
   #fullUntil = Number.NEGATIVE_INFINITY
 
@@ -45,10 +47,18 @@ export class UnreadableJobs {
       `postponed a job without using an attempt, because ${isOutage ? 'the blob store is unavailable' : 'this worker cannot decode its values'}`,
     )
     const delayMs = this.#nextDelayMs(now)
-    if (isOutage || isMissingBlob(error))
-      this.#blobErrorByType.set(type, { message, until: this.#lastDueAt + RETURN_MS })
+    const until = this.#lastDueAt + RETURN_MS
+    const kind = isOutage || isMissingBlob(error) ? 'blob_error' : 'missing_key'
+    if (kind === 'blob_error') this.#blobErrorByType.set(type, { message, until })
+    const text = `cannot read the values of some ${type} jobs`
+    this.#problemByType.set(type, { problem: { kind, type, text, error: { code, message } }, until })
     if (isNewType) this.#onNewType()
     return delayMs
+  }
+
+  get reportedProblems(): readonly WorkerProblem[] {
+    const now = this.#clock.monotonic()
+    return [...this.#problemByType.values()].flatMap(({ problem, until }) => (now > until ? [] : problem))
   }
 
   /** True until the jobs that a full store has refused have had time to come back. */

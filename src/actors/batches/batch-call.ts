@@ -82,6 +82,11 @@ export class BatchCall implements AttemptOwner {
     )
     if (this.env.middleware.length > 0)
       this.middleware = new MiddlewareCall(this, { input: () => undefined, batch: this.members.map(toMiddlewareItem) })
+    const results = () => [
+      this.middleware?.handlerFinished ?? this.inlineCall,
+      ...(this.middleware?.hooksFinished ?? []),
+    ]
+    for (const member of this.members) member.batchResults = results
     if (handler.kind === 'inline') this.runInline(handler)
     else if (pool !== null) this.runInPool(handler, pool)
     else

@@ -82,6 +82,7 @@ export class BatchDispatch implements Collaborator {
   afterStarts(): void {
     const { batcher } = this
     const { jobs, slots, counts, options } = this.dispatcher
+    if (jobs.allowance <= 0) batcher.stopFilling()
     while (batcher.slotsWanted > 0 && this.startable > 0 && this.slice.mayStart()) {
       const now = options.env.clock.monotonic()
       if (jobs.isCatchingUp(now) || !batcher.mayStartReady(now, this.startable)) break

@@ -155,6 +155,11 @@ export class Batcher implements HandlerRoom {
     this.closeDue()
   }
 
+  /** Closes the batches that wait for a backlog, because no further claim will fill them. */
+  stopFilling(): void {
+    this.answered({ more: false, jobs: [], dueInMs: null, deadlined: [] }, [...this.demands.keys()], null)
+  }
+
   /** Returns the queue for the next claim if that should be a fill claim, and null otherwise. */
   nextToFill(): string | null {
     for (const queue of this.queuesToFill) {

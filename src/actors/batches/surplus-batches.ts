@@ -92,7 +92,8 @@ export class SurplusBatches {
     const { env, concurrency } = this.access
     const self = { ...workers.find(({ id }) => id === env.workerId), concurrency: concurrency(), running: 0 }
     const otherWorkers = workers.filter(
-      ({ id, upMs, isStopping }) => id !== env.workerId && !isStopping && this.usedHeartbeats.get(id) !== upMs,
+      ({ id, upMs, isStopping, isPaused }) =>
+        id !== env.workerId && !isStopping && !isPaused && this.usedHeartbeats.get(id) !== upMs,
     )
     const groups = groupBy(this.waitingFor(SHARE_AFTER_MS), ({ queue, type }) => `${queue}\n${type}`)
     return [...groups.values()].flatMap((batches) => {

@@ -1,6 +1,7 @@
 /** Attaches the blob store to a worker whose client has one. */
 
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
+import type { WorkerProblem } from '../../core/worker-problem.ts'
 import type { JobActor, StartGate } from '../attempt/job-actor.ts'
 import { type Blobs, loadField } from '../kernel/blobs.ts'
 import type { ServiceHost, WorkerService } from '../worker-service.ts'
@@ -35,6 +36,14 @@ export function serveBlobs(
     },
     // Failed uploads and unreadable values share one list of limited length.
     heartbeatFields: () => env.unreadableJobs.heartbeatFields(failedUploads.blobErrors),
+    get reportedProblems(): readonly WorkerProblem[] {
+      return failedUploads.blobErrors.map(({ type, message }) => ({
+        kind: 'blob_error',
+        type,
+        text: `cannot upload the values of some ${type} jobs`,
+        error: { code: 'BLOB_UNAVAILABLE', message },
+      }))
+    },
     get problems(): readonly string[] {
       return failedUploads.problems
     },

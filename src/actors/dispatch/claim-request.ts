@@ -158,7 +158,7 @@ export class ClaimRequests {
       workerId: env.workerId,
       nonce: isPrefetching ? markNonce(claimNonce, prefetchMode) : claimNonce,
       queues,
-      ...this.sizeLimiter.next(Math.min(limit, backend.backend.limits.claimJobs)),
+      ...this.sizeLimiter.next(Math.min(limit, this.jobs.allowance, backend.backend.limits.claimJobs)),
       leaseMs,
       ...(omitsHandlers ? { ...env.handlers.handledBy(claimable), omitsHandlers } : this.types),
       ...this.deadRetention,

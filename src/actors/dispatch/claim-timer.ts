@@ -8,9 +8,9 @@
  * All *peers*, the workers with the same queues and job types, learn the same due times. Three rules keep them from
  * racing for each delayed job and rate limit token:
  *
- * 1. A worker that finds nothing at its due times *rests* for longer and longer, and then ignores due times. A hint or a
- *    job ends the rest.
- * 2. A worker that cannot take the job at its due time, or stops before it, wakes a peer.
+ * 1. A worker that finds nothing at its due time *rests*: it ignores due times until it gets a hint or a job. Its job may
+ *    have been cancelled and not taken by a peer, so the last worker to lose stays behind as the *lookout*.
+ * 2. A worker that cannot take the job at its due time, or stops before it, *hands over*: it wakes another worker.
  * 3. The *poller*, one worker among the peers, hardly rests and keeps the normal poll interval. It covers lost hints and
  *    dead workers. If it has to take a delayed job, it wakes a peer, so that it is never the only worker that watches.
  */
@@ -30,15 +30,12 @@ const MISSED_MS = 250
 const DISTRUST_MS = 60_000
 /** A race among fewer workers costs less than passing on wake-ups. */
 const RESTING_GROUP_MIN = 4
-/**
- * The shortest wait by the number of due times in a row without a job. The job may have been cancelled or debounced, and
- * not taken by a peer. The rests therefore add up to the time in which the poller learns the next due time. Where
- * all peers keep polling, one loss is enough.
- */
-const REST_MS = [0, 100, 500, 1_800]
-const POLLER_REST_MS = 100
-/** A resting poller leaves a job to the other workers for this long, or it would get half of all delayed jobs. */
-const POLLER_LAG_MS = 50
+/** A poller or lookout that finds no jobs claims at most once in this time. */
+const BACKUP_REST_MS = 100
+/** It leaves a job to the other workers for this long, or it would get half of all delayed jobs. */
+const BACKUP_LAG_MS = 50
+/** Stores drop a wake-up that closely follows another, so a worker that a new backlog has filled repeats it once. */
+const REPEAT_MS = 100
 /** After a claim that came too early, its due time is at most this far away. */
 const EARLY_MS = 5
 const NEVER = Number.POSITIVE_INFINITY
@@ -70,7 +67,9 @@ export class ClaimTimer {
   /** True if the last claim took a job that a watching peer should have taken. */
   hasSteppedIn = false
   private cause: Cause = 'other'
-  private losses = 0
+  private isResting = false
+  /** When to hand over the current backlog, if the worker is still full then. */
+  private repeatAt = NEVER
   private waitsForToken = false
   private wasEarly = false
   /** An ack can unblock a job, whose due time no peer knows. */
@@ -97,7 +96,7 @@ export class ClaimTimer {
 
   /** Called when this worker may be the only one to learn of a due time. */
   endRest(): void {
-    this.losses = 0
+    this.isResting = false
   }
 
   onCallSent(postponesClaim: boolean): void {
@@ -107,19 +106,32 @@ export class ClaimTimer {
     this.endPostponement()
   }
 
-  onClaimed({ jobs, limited }: ClaimResult, hadAcks: boolean, dueInMs: number): void {
+  onClaimed({ jobs, limited, more, unavailable }: ClaimResult, hadAcks: boolean, dueInMs: number): void {
     const waitedMs = jobs[0]?.waitedMs ?? null
     // Behind a limit, jobs wait without any lost hint.
     const isLimited = limited !== undefined
-    this.hadAcks = hadAcks
+    if (!more) this.repeatAt = NEVER
     const { cause } = this
     this.cause = 'other'
     const wasMissed = cause === 'poll' && !isLimited && waitedMs !== null && waitedMs > MISSED_MS
     this.hasSteppedIn =
       wasMissed || (waitedMs !== null && cause === 'dueTime' && !this.waitsForToken && this.options.isPoller())
+    const provesNothing = unavailable !== undefined || (this.wasEarly && dueInMs <= EARLY_MS)
     if (waitedMs !== null) this.endRest()
-    else if (cause === 'dueTime' && !(this.wasEarly && dueInMs <= EARLY_MS)) this.losses += 1
+    else if (cause === 'dueTime' && !provesNothing) this.onLoss(dueInMs)
+    this.hadAcks = hadAcks
     if (wasMissed) this.distrustPeers()
+  }
+
+  private onLoss(dueInMs: number): void {
+    const { groupSize, lookout } = this.options.wakeUps
+    // A hint that arrived during the claim may bring a due time that no peer knows.
+    if (groupSize < RESTING_GROUP_MIN || (this.isDue && dueInMs === NEVER)) return
+    const wasWatching = !this.isResting || this.hadAcks
+    this.isResting = true
+    if (dueInMs === NEVER) return
+    if (wasWatching) lookout?.take()
+    else lookout?.refresh?.()
   }
 
   /** A peer with a blocked event loop misses due times and swallows hints. This worker then acts alone for a while. */
@@ -131,8 +143,10 @@ export class ClaimTimer {
   passOn(): void {
     const { wakeUps } = this.options
     if (wakeUps.groupSize < RESTING_GROUP_MIN) return
-    wakeUps.wakePeers(1)
-    this.losses = REST_MS.length
+    wakeUps.handOver()
+    // All peers may be full.
+    if (this.host.canStandIn()) wakeUps.lookout?.take()
+    this.isResting = true
     this.hadAcks = false
   }
 
@@ -157,13 +171,20 @@ export class ClaimTimer {
     this.waitsForToken = times?.waitsForToken === true
     const knownDueAt = times?.dueAt ?? NEVER
     // Nothing is left to watch, and the next due time comes with a hint for one worker.
-    if (isIdle && knownDueAt === NEVER && wakeUps.announcesEveryJob) this.losses = REST_MS.length
-    const dueAt = reliesOnPeers && !this.hadAcks ? this.afterRest(knownDueAt, now) : knownDueAt
+    if (isIdle && knownDueAt === NEVER && wakeUps.announcesEveryJob) this.isResting = true
+    if (this.isDue && times !== null && wakeUps.groupSize > 1) this.repeatAt = Math.min(this.repeatAt, now + REPEAT_MS)
+    const watchAt = reliesOnPeers && !this.hadAcks ? this.afterRest(knownDueAt, now) : knownDueAt
+    const dueAt = Math.min(watchAt, this.repeatAt > now ? this.repeatAt : NEVER)
     const at = Math.min(pollAt, dueAt, times?.checkAt ?? NEVER)
     this.hasDueTime = dueAt !== NEVER
     env.timers.clear(this.waitTimer)
     const cause = at === dueAt ? 'dueTime' : at === pollAt ? 'poll' : 'other'
-    this.waitTimer = env.timers.set(() => this.onElapsed(cause, dueAt), Math.max(0, Math.ceil(at - now)))
+    const onTimer = (): void => {
+      const wasRelieved = at === watchAt && watchAt > knownDueAt && this.ignoresDueTimes
+      if (wasRelieved) this.wait(times, this.isListening)
+      else this.onElapsed(cause, dueAt)
+    }
+    this.waitTimer = env.timers.set(onTimer, Math.max(0, Math.ceil(at - now)))
   }
 
   /** The timer keeps running as a fallback. */
@@ -177,8 +198,14 @@ export class ClaimTimer {
     this.options.env.timers.clear(this.waitTimer)
     this.endPostponement()
     this.stopListening()
-    if (this.hasDueTime && !this.isStopped) this.options.wakeUps.wakePeers(1)
+    // The worker may also have just been woken in place of its peers.
+    const { wakeUps } = this.options
+    if (!this.isStopped && (this.hasDueTime || wakeUps.groupSize > 1)) wakeUps.handOver()
     this.isStopped = true
+  }
+
+  resume(): void {
+    this.isStopped = false
   }
 
   private pollIntervalMs(mayPollLess: boolean): number {
@@ -189,12 +216,16 @@ export class ClaimTimer {
     return jitteredMs * (sharesPolls ? Math.min(POLL_FACTOR_MAX, wakeUps.groupSize / 2) : RELIABLE_FACTOR)
   }
 
-  private afterRest(dueAt: number, now: number): number {
-    if (this.losses === 0) return dueAt
+  private get ignoresDueTimes(): boolean {
     const { wakeUps, isPoller } = this.options
-    if (!isPoller()) return Math.max(dueAt, now + (wakeUps.announcesEveryJob ? (REST_MS[this.losses] ?? NEVER) : NEVER))
+    return this.isResting && !isPoller() && wakeUps.lookout?.isMine !== true
+  }
+
+  private afterRest(dueAt: number, now: number): number {
+    if (!this.isResting) return dueAt
+    if (this.ignoresDueTimes) return NEVER
     // Another service may want the same tokens, and would get them all if no worker of this one were punctual.
-    return this.waitsForToken ? dueAt : Math.max(dueAt + POLLER_LAG_MS, now + POLLER_REST_MS)
+    return this.waitsForToken && this.options.isPoller() ? dueAt : Math.max(dueAt + BACKUP_LAG_MS, now + BACKUP_REST_MS)
   }
 
   private onElapsed(cause: Cause, dueAt: number): void {
@@ -202,8 +233,12 @@ export class ClaimTimer {
     // Node's timers can fire early. An empty claim then proves nothing.
     this.wasEarly = env.clock.monotonic() < dueAt
     this.cause = this.isListening ? cause : 'other'
-    if (wakeUps.groupSize >= RESTING_GROUP_MIN && !this.isStopped && !this.host.canStandIn()) {
-      if (cause === 'dueTime' || (cause === 'poll' && isPoller())) wakeUps.wakePeers(1)
+    const peersMayRest = wakeUps.groupSize >= RESTING_GROUP_MIN
+    const isRepeat = cause === 'dueTime' && dueAt === this.repeatAt
+    if (isRepeat) this.repeatAt = 0
+    if ((peersMayRest || dueAt !== NEVER) && !this.isStopped && !this.host.canStandIn()) {
+      if (cause === 'dueTime') wakeUps.handOver(this.waitsForToken && !isRepeat)
+      else if (cause === 'poll' && peersMayRest && isPoller()) wakeUps.wakePeers(1)
       // A full worker sends no claim, so no reply would restart its timer.
       const times = { dueAt: cause === 'dueTime' ? NEVER : dueAt, checkAt: NEVER, scannedAt: env.clock.monotonic() }
       if (!this.isListening) this.wait(times, false)

@@ -44,6 +44,10 @@ export class ClaimedJobs {
   /** True if the last attempt finished without waiting for a timer or I/O. */
   wasSynchronous = false
   isDraining = false
+  /** How many more jobs the worker may accept. A job that is released before its handler is called does not count. */
+  allowance = Number.POSITIVE_INFINITY
+  /** The number of started jobs that were released because their module did not load. */
+  unloadedCount = 0
   private readonly slice: TimeSlice
   /** The recalls that arrived while a claim was unanswered. Matching jobs in its reply are released. */
   private pendingRecalls: ((job: ClaimedJob) => boolean)[] = []
@@ -66,6 +70,10 @@ export class ClaimedJobs {
       ackInterruption,
       onOver: (actor, ack) => host.tell({ type: 'attemptFinished', actor, ack }),
       leaveSlot: (actor) => this.leaveSlot(actor),
+      onUnloaded: () => {
+        this.allowance += 1
+        this.unloadedCount += 1
+      },
     }
   }
 
@@ -140,6 +148,8 @@ export class ClaimedJobs {
     for (const job of jobs) {
       // @guard worker-refuses-unsafe-prefetch
       isRefused ||= !this.mayPrefetch(job) && prefetchModeOf(job.token) !== null
+      this.allowance -= 1
+      isRefused ||= this.allowance < 0
       const actor = new JobActor(job, env, this.roomOf(job)?.hooksFrom(hooks) ?? hooks)
       const isRecalled = this.pendingRecalls.length > 0 && this.pendingRecalls.some((matches) => matches(job))
       if (this.isDraining || isRecalled || isRefused || !place(actor, now)) this.releaseUnstarted([actor])
@@ -253,6 +263,7 @@ export class ClaimedJobs {
    * abort them and finish them a second time.
    */
   releaseUnstarted(actors: readonly JobActor[]): void {
+    this.allowance += actors.length
     for (const actor of actors) {
       this.options.keeper.drop(actor)
       this.limits?.release(actor)
@@ -262,6 +273,7 @@ export class ClaimedJobs {
 
   /** Releases a job that has just been claimed, with a delay. */
   releaseWithDelay(actor: JobActor, delayMs: number): void {
+    this.allowance += 1
     this.limits?.release(actor)
     this.ackQueue.add({ actor, ack: { ...ackRelease(actor.env, actor.job, null), delayMs } })
   }

@@ -13,6 +13,7 @@
  * States:
  * - `active`: claims and starts jobs.
  * - `draining`: claims nothing, and waits for the running jobs and their acks.
+ *   A pause is the same state, but can end.
  * - `stopped`: releases any jobs that a late reply still brings.
  */
 
@@ -53,6 +54,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   private readonly linger: Linger
   private readonly watch = new Watch<Dispatcher>(this)
   private wasLastClaimEmpty = false
+  private isLeaving = false
   /** True if all running jobs finished during the last claim, so that the slots form two groups that take turns. */
   private areSlotsSplit = false
   readonly claimHealth: ClaimHealth
@@ -79,7 +81,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   /** Collaborators are called in the order in which they were attached. */
   attach<C extends Collaborator>(collaborator: C): C {
     this.collaborators.push(collaborator)
-    if (this.jobs.isDraining) collaborator.stop?.()
+    if (this.isLeaving) collaborator.stop?.()
     return collaborator
   }
 
@@ -155,12 +157,37 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     return this.slots.running > included ? this.pacing.lingerMs(this.options.keeper, included) : 0
   }
 
-  /** Stops claiming and releases the jobs that have not started. */
+  get isPaused(): boolean {
+    return this.jobs.isDraining && !this.isLeaving
+  }
+
+  /** Stops claiming until `resume`. */
+  pause(): void {
+    // This worker may have taken a wake-up that it will not act on.
+    if (this.timer.state !== 'waiting' || this.inFlight !== null) this.options.wakeUps.wakePeers(1)
+    this.stopClaims()
+  }
+
+  resume(): void {
+    if (!this.isPaused) return
+    this.jobs.isDraining = false
+    this.timer.resume()
+    this.watch.check()
+    this.wake()
+  }
+
+  /** Stops claiming permanently. */
   drain(): void {
+    this.isLeaving = true
+    for (const collaborator of this.collaborators) collaborator.stop?.()
+    this.stopClaims()
+  }
+
+  /** Also releases the jobs that have not started. */
+  private stopClaims(): void {
     this.timer.stop()
     this.linger.reset()
     if (this.inFlight?.claim) this.options.backend.withdraw(this.inFlight.claim)
-    for (const collaborator of this.collaborators) collaborator.stop?.()
     this.jobs.drain()
     this.scheduleCall()
   }
@@ -333,7 +360,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private get areClaimsStopped(): boolean {
-    return this.options.mayClaim?.() === false || this.jobs.quarantine.stopsClaims
+    return this.options.mayClaim?.() === false || this.jobs.quarantine.stopsClaims || this.jobs.allowance <= 0
   }
 
   private nextClaim(hasAcks: boolean): Claim | null {
@@ -372,6 +399,9 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private onReplyWithoutClaim(call: SentCall): void {
+    // No claim of this worker will find the jobs that these acks have requeued or unblocked.
+    if (this.jobs.isDraining || this.areClaimsStopped || (requeuesJob(call) && !this.canStandIn()))
+      this.options.wakeUps.handOver(!requeuesJob(call))
     if (call.postponesClaim && !this.jobs.isDraining) this.timer.postpone()
     // The last claim could not see the jobs that this call requeued or unblocked, so claim again.
     else if (this.wasLastClaimEmpty || requeuesJob(call)) this.timer.request()
@@ -391,7 +421,7 @@ export class Dispatcher extends Actor<DispatcherMessage> {
     if (mayHaveMore) this.timer.request()
     this.jobs.admit(result.jobs, call.sentAt)
     for (const listener of this.collaborators) listener.onJobsBuffered?.(claim, result)
-    if (result.jobs.length > 0 && this.options.wakeUps.groupSize > 1) this.involvePeers(result, now)
+    if (result.jobs.length > 0 && this.options.wakeUps.groupSize > 1) this.involvePeers(claim, result, now)
     this.jobs.fillSlots()
     if (this.jobs.prefetch.size > 0) this.jobs.watchPrefetched()
     for (const listener of this.collaborators) listener.afterClaim?.()
@@ -400,12 +430,14 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   /** Called before the claimed jobs start, because a handler may block the event loop. */
-  private involvePeers({ more }: ClaimResult, now: number): void {
+  private involvePeers({ limit }: Claim, { jobs, more }: ClaimResult, now: number): void {
     const { wakeUps, pollMs = DEFAULTS.pollMs } = this.options
     if (this.claims.hasUnannouncedQueues) wakeUps.wakePeers(1)
     if (more && this.claims.isSharing) wakeUps.wakePeers(BURST_WAKES)
     const dueInMs = this.claims.queues.nextDueAt - now
     if (more || dueInMs === Number.POSITIVE_INFINITY || this.claims.gathersJobs) return
+    // Passing on every token would cost too many claims. A worker that is still full at the next one hands over then.
+    if (this.claims.queues.waitsForToken && jobs.length >= limit) return
     // Slow jobs would otherwise gather on the worker that watches the due times.
     const willBeBusy = this.slots.running > 0 || (this.jobs.prefetch.averageMs ?? 0) > dueInMs
     if (this.timer.hasSteppedIn || (this.claims.areJobsSlow && willBeBusy && dueInMs < pollMs)) this.timer.passOn()
@@ -442,7 +474,8 @@ export class Dispatcher extends Actor<DispatcherMessage> {
   }
 
   private beginIdleWait(times: ClaimTimes | null, isIdle: boolean): void {
-    if (this.jobs.isDraining && this.ackQueue.size === 0) this.timer.stop()
+    // A paused worker keeps resending an unanswered claim, so that it can release the jobs of that claim.
+    if (this.jobs.isDraining && (this.isLeaving ? this.ackQueue.size === 0 : this.ackQueue.isEmpty)) this.timer.stop()
     else this.timer.wait(times, isIdle && !this.jobs.isDraining)
   }
 }

@@ -2,7 +2,14 @@
  * The notifier wakes a dispatcher when the store hints at new work. It also reports whether the dispatcher is idle, so
  * that the store can wake a single idle worker. A lost hint only adds latency, because the dispatcher also polls.
  */
-import type { Backend, CancelListener, HintListener, HintSubscription, PeerGroup } from '../../backends/backend.ts'
+import type {
+  Backend,
+  CancelListener,
+  HintListener,
+  HintSubscription,
+  Lookout,
+  PeerGroup,
+} from '../../backends/backend.ts'
 import { Actor } from '../kernel/actor.ts'
 
 type NotifierMessage = { readonly type: 'hint'; readonly queue: string | null }
@@ -15,6 +22,8 @@ export interface WakeUps {
   /** The number of workers that can wake each other for the same jobs, including this one. */
   readonly groupSize: number
   wakePeers(count: number): void
+  handOver(isRoutine?: boolean): void
+  readonly lookout: Lookout | undefined
 }
 
 export class Notifier extends Actor<NotifierMessage> implements WakeUps {
@@ -63,6 +72,14 @@ export class Notifier extends Actor<NotifierMessage> implements WakeUps {
   wakePeers(count: number): void {
     const peers = Math.min(count, this.groupSize - 1)
     if (peers > 0) this.wakeGroup?.(peers)
+  }
+
+  handOver(isRoutine?: boolean): void {
+    this.subscription?.handOver?.(isRoutine)
+  }
+
+  get lookout(): Lookout | undefined {
+    return this.subscription?.lookout
   }
 
   get receivesCancels(): boolean {

@@ -62,12 +62,16 @@ export class IdleSweep {
   /** The worker with the lowest id sweeps. None does while a deployment leaves it open which `idle` is wanted. */
   async #isResponsible(): Promise<boolean> {
     const { job, idleMs } = this.entity
+    if (this.host.dispatcher.isPaused) return false
     if (this.host.fleet.peers.some(({ id }) => id < this.host.env.workerId)) return false
     const { workers } = await listWorkers(this.host.env.backend, DEFAULTS.workerLiveMs)
     return workers.every((worker) => {
       if (worker.isStopping || worker.id === this.host.env.workerId || !mayRun(worker, job)) return true
       const other = worker.definitions?.find(({ type, entity }) => type === job.type && entity?.queue === job.queue)
-      return other === undefined || (other.entity?.idleMs === idleMs && worker.id > this.host.env.workerId)
+      return (
+        other === undefined ||
+        (other.entity?.idleMs === idleMs && (worker.isPaused || worker.id > this.host.env.workerId))
+      )
     })
   }
 

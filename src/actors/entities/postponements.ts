@@ -31,6 +31,7 @@ const keyOf = ({ queue, type }: Pick<ClaimedJob, 'queue' | 'type'>): string => `
 
 const canHandle = (worker: StoredWorker, job: ClaimedJob, version: number): boolean =>
   !worker.isStopping &&
+  !worker.isPaused &&
   mayRun(worker, job) &&
   (worker.definitions ?? []).some(
     ({ type, entity }) => type === job.type && entity?.queue === job.queue && entity.version >= version,

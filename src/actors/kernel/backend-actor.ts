@@ -353,6 +353,11 @@ export class BackendActor {
     return (await this.caller.call('store.health', { inspect: only ?? true }, timeLimitMs)).condition ?? {}
   }
 
+  /** Unlike a probe, it waits as long as any other call. */
+  readHealth(request: Request<'store.health'> = {}): Promise<Reply<'store.health'>> {
+    return this.caller.call('store.health', request, this.deadlineMs)
+  }
+
   /** Returns this client's last rejected write. A rejected enqueue is forgotten once another enqueue succeeds. */
   rejectedWrite(): RejectedWrite | null {
     return this.caller.rejectedWrite()

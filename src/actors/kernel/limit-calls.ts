@@ -1,29 +1,52 @@
 /** Sends a client's changes to named limits. Each key has one call in flight, because the store serializes them. */
 import type { LimitChange, LimitResult } from '../../backends/protocol/index.ts'
-import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { toFailure } from '../../core/failure.ts'
 import { caughtCode } from '../../core/telemetry.ts'
 import type { LimitTarget } from '../../definitions/named-limit.ts'
 import type { ActorServices } from './backend-actor.ts'
+import { LimitWaker } from './limit-waker.ts'
+import { LimitWatch } from './limit-watch.ts'
 import { Merger } from './merger.ts'
 
-const CHANGES_PER_CALL = 200
-const WAITING_CHANGES_MAX = 100_000
+const ITEMS_PER_CALL = 200
+const WAITING_ITEMS_MAX = 100_000
 
-type ChangeMerger = Merger<readonly LimitChange[], readonly LimitResult[]>
+/** Returns a function for one item. The items that arrive during a call share the next. */
+export function mergeItems<Item, Result>(
+  call: (items: readonly Item[]) => Promise<readonly Result[]>,
+): (item: Item) => Promise<Result> {
+  const merger = new Merger<readonly Item[], readonly Result[]>({
+    inFlightMax: 1,
+    sizeMax: ITEMS_PER_CALL,
+    waitingMax: WAITING_ITEMS_MAX,
+    size: (items) => items.length,
+    join: (requests) => requests.flat(),
+    split: (results) => results.map((result) => [result]),
+    call,
+  })
+  return async (item) => (await merger.send([item]))[0] as Result
+}
+
+type SendChange = (change: LimitChange) => Promise<LimitResult>
 
 export class LimitCalls {
-  readonly #senders = new Map<string, { readonly merger: ChangeMerger; pending: number }>()
+  readonly watch: LimitWatch
+  readonly waker: LimitWaker
+  readonly #senders = new Map<string, { readonly send: SendChange; pending: number }>()
 
-  constructor(private readonly services: Pick<ActorServices, 'backend' | 'warn'>) {}
+  constructor(private readonly services: ActorServices) {
+    this.watch = new LimitWatch(services)
+    this.waker = new LimitWaker(services, this.watch)
+  }
 
   async send(target: LimitTarget, change: LimitChange): Promise<LimitResult> {
+    if (change.kind === 'resume') return this.#resume(target)
     const name = JSON.stringify([target.id, target.windows])
-    const sender = this.#senders.get(name) ?? { merger: this.#createMerger(target), pending: 0 }
+    const sender = this.#senders.get(name) ?? { send: this.#createSender(target), pending: 0 }
     this.#senders.set(name, sender)
     sender.pending += 1
     try {
-      return (await sender.merger.send([change]))[0] as LimitResult
+      return await sender.send(change)
     } finally {
       sender.pending -= 1
       if (sender.pending === 0) this.#senders.delete(name)
@@ -39,39 +62,18 @@ export class LimitCalls {
     })
   }
 
-  #createMerger({ id, windows }: LimitTarget): ChangeMerger {
-    return new Merger({
-      inFlightMax: 1,
-      sizeMax: CHANGES_PER_CALL,
-      waitingMax: WAITING_CHANGES_MAX,
-      size: (changes) => changes.length,
-      join: (requests) => requests.flat(),
-      split: (results) => results.map((result) => [result]),
-      call: async (changes) => (await this.services.backend.ask('limit.change', { id, windows, changes })).results,
-    })
-  }
-}
-
-/** Timers that can all be ended early, without an abort listener for each. */
-export class Sleepers {
-  readonly #timers = new Map<() => void, TimerHandle>()
-
-  constructor(private readonly timers: Timers) {}
-
-  sleep(ms: number, signal?: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const wake = (): void => {
-        this.timers.clear(this.#timers.get(wake) ?? null)
-        this.#timers.delete(wake)
-        signal?.removeEventListener('abort', wake)
-        resolve()
-      }
-      this.#timers.set(wake, this.timers.set(wake, ms))
-      signal?.addEventListener('abort', wake)
-    })
+  /** Waits for the wake-ups, because the caller may be a command that exits next. */
+  async #resume({ id, windows }: LimitTarget): Promise<LimitResult> {
+    const reply = await this.services.backend.ask('limit.change', { id, windows, changes: [{ kind: 'resume' }] })
+    await this.waker.onReply(id, reply)
+    return reply.results[0] as LimitResult
   }
 
-  wakeAll(): void {
-    for (const wake of this.#timers.keys()) wake()
+  #createSender({ id, windows }: LimitTarget): SendChange {
+    return mergeItems(async (changes) => {
+      const reply = await this.services.backend.ask('limit.change', { id, windows, changes })
+      void this.waker.onReply(id, reply)
+      return reply.results
+    })
   }
 }

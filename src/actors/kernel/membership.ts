@@ -8,7 +8,8 @@ import type { ActorServices } from './backend-actor.ts'
 import { listWorkers } from './store-reads.ts'
 
 /** Every change to a record is sent to all workers, so its fields must be short and rarely change. */
-export interface MemberRecord extends Pick<Heartbeat, 'concurrency' | 'isLoading' | 'topics' | 'groups'> {
+export interface MemberRecord extends Pick<Heartbeat, 'concurrency' | 'isLoading' | 'isPaused' | 'topics' | 'groups'> {
+  /** Also set while the worker is loading or paused. */
   readonly isStopping?: boolean
   /** A digest of the worker's queues and job types. Absent unless the worker is long-lived and claims jobs. */
   readonly profile?: string
@@ -20,6 +21,8 @@ export interface MemberRecord extends Pick<Heartbeat, 'concurrency' | 'isLoading
   readonly sharesBatches?: boolean
   /** The worker's leases can expire before its locks have moved to another worker. */
   readonly hasShortLeases?: boolean
+  /** The worker's heartbeat has `problems`. */
+  readonly hasProblems?: boolean
   /** A digest of the partition counts of the worker's topics. One worker of each profile publishes it. */
   readonly topicLayout?: string
 }

@@ -25,6 +25,8 @@ export interface ArchiverContext extends Pick<ActorServices, 'backend' | 'clock'
 const ARCHIVE_FIRST_MS = 10_000
 /** A round that cannot make room may scan the whole history, so such rounds get only this share of the time. */
 const FUTILE_TIME_SHARE = 0.1
+/** A server without a memory limit cannot become full, so its check only has to notice a new limit. */
+const UNLIMITED_CHECK_MS = 15_000
 
 /** Runs one round. Returns false if a server is still nearly full afterwards. */
 export async function maintainArchive(context: ArchiverContext, isActive = (): boolean => true): Promise<boolean> {
@@ -108,7 +110,10 @@ export class Archiver {
 
   /** A busy server can fill up between two rounds, and a draining backlog keeps adding jobs that may be deleted. */
   async runIfNearlyFull(): Promise<void> {
-    if (this.#isRunning || this.context.clock.monotonic() < this.#nextEarlyRunAt) return
-    if (await this.context.backend.backend.archive?.isNearlyFull().catch(() => false)) await this.run()
+    const { archive } = this.context.backend.backend
+    const now = this.context.clock.monotonic()
+    if (archive === undefined || this.#isRunning || now < this.#nextEarlyRunAt) return
+    if (await archive.isNearlyFull().catch(() => false)) await this.run()
+    else if (archive.isUnlimited === true) this.#nextEarlyRunAt = now + UNLIMITED_CHECK_MS
   }
 }

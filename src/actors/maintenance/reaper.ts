@@ -62,6 +62,8 @@ export interface ReaperOptions extends ActorServices {
   readonly checkSpace?: () => Promise<void>
   /** Delivers pending dependency notifications. */
   readonly onDependenciesDue: () => Promise<void>
+  /** Wakes the waiters of named limits whose timer was lost. Never rejects. */
+  readonly onLimitsDue: (ids: readonly string[]) => Promise<void> | undefined
   /** Called with the jobs that were dead-lettered because no live worker handles their type. */
   readonly onUnknown: (ids: readonly JobId[]) => void
   /** Called with the jobs that were dead-lettered because their deadline passed while they waited. */
@@ -211,14 +213,14 @@ export async function reapExpired(
     ReaperOptions,
     'backend' | 'clock' | 'leaseMs' | 'retention' | 'beforeExpiry' | 'onReaped' | 'onDependenciesDue'
   > &
-    Partial<Pick<ReaperOptions, 'sharedRetention'>>,
+    Partial<Pick<ReaperOptions, 'sharedRetention' | 'onLimitsDue'>>,
 ): Promise<number> {
   const { backend, clock, leaseMs, onReaped, onDependenciesDue } = options
   let decisions: readonly Reaped[] = []
   let recoveredCount = 0
   for (;;) {
     // Each call applies the decisions about the previous batch, and returns the next batch.
-    const { ackResults, expired, dependenciesDue } = await backend.ask('lease.reap', {
+    const { ackResults, expired, dependenciesDue, dueLimits } = await backend.ask('lease.reap', {
       decisions: decisions.map(({ ack }) => ack),
       limit: REAP_BATCH_SIZE,
       skipLocked: true,
@@ -229,6 +231,7 @@ export async function reapExpired(
     // Stop if a batch made no progress, or the same leases could come back forever. Another reaper may also have been
     // faster. The next run checks again.
     if (expired.length === 0 || (decisions.length > 0 && applied.length === 0)) {
+      if (dueLimits !== undefined) await options.onLimitsDue?.(dueLimits)
       if (dependenciesDue === true) await onDependenciesDue()
       return recoveredCount
     }

@@ -117,13 +117,13 @@ export async function sweepAllTypes(context: SweepContext, local: readonly Publi
 }
 
 /** For `runUntilEmpty`, whose worker may not live until its first periodic sweep. Each rule has a time limit. */
-export async function sweepBriefly(context: SweepContext, worker: Publisher): Promise<void> {
+export async function sweepBriefly(context: SweepContext, worker: Publisher, isActive: () => boolean): Promise<void> {
   const rules = rulesOf([worker])
   if (rules.size === 0) return
   const { workers, nowMs } = await readPublishers(context.backend)
   for (const rule of agreedRules(rules, workers)) {
     const endsAt = context.clock.monotonic() + BRIEF_SWEEP_MS
-    await sweep(context, rule, nowMs, () => context.clock.monotonic() < endsAt)
+    if (isActive()) await sweep(context, rule, nowMs, () => isActive() && context.clock.monotonic() < endsAt)
   }
 }
 

@@ -75,6 +75,11 @@ export class ModuleFailures {
     return handler.kind === 'thread' && this.blockedBy(handler.contract.type, handler.module) !== null
   }
 
+  /** The last failure of each type. Each failure has a new entry. */
+  get latest(): Iterable<Pick<Backoff, 'type' | 'failure'>> {
+    return this.backoffs.values()
+  }
+
   /** One message for each failed type. */
   get problems(): readonly string[] {
     return [...this.backoffs.values()].map(

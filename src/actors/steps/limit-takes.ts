@@ -4,24 +4,20 @@
  * calls the provider again, so it must take again.
  */
 import { encodeValue } from '../../backends/codec.ts'
-import type { LimitTicket } from '../../backends/protocol/index.ts'
-import { graceOf, spanOf, TOP_LEVEL } from '../../backends/shared/named-limit.ts'
+import type { LimitResult, LimitTake, LimitTicket } from '../../backends/protocol/index.ts'
 import { Stopwatch } from '../../core/time/stopwatch.ts'
 import { splitLimitId, type TakeRequest } from '../../definitions/named-limit.ts'
 import { RECEIPTS_HEAD, type StepHead } from '../../steps/checkpoint.ts'
 import type { CheckpointCache } from '../../steps/checkpoint-cache.ts'
-import type { AttemptOwner } from '../attempt/attempt-owner.ts'
-import { JointTake, PATIENT_WAIT_MS, type SendTake } from '../kernel/joint-take.ts'
-import { Sleepers } from '../kernel/limit-calls.ts'
+import { type AttemptOwner, leaseEpochOf } from '../attempt/attempt-owner.ts'
+import { JointTake, type SendTake, waiterFor } from '../kernel/joint-take.ts'
 import type { Checkpoints } from './checkpoints.ts'
 
 const SHORT_WAIT_MS = 1_000
 /** A job that has resumed up to this much too early keeps its slot. Another suspension would make it late. */
 const EARLY_MS = 250
-/** Most calls have settled their estimates after this time. */
-const SETTLE_MS = 30_000
-/** A longer wait is worth one more run, which finds out whether the waiters ahead still exist. */
-const LONG_WAIT_MS = 300_000
+/** A longer wait for a second limit frees its slot, or one tenant's spent daily quota would stop every worker. */
+const SECOND_LIMIT_WAIT_MS = 300_000
 /** The tickets are stored like the receipt of an enqueue, which every release can read. */
 const TICKETS_KEY = '~limits'
 const TRIES_KEY = '~limits/tries'
@@ -35,13 +31,27 @@ export interface TakingStep {
 interface Take {
   readonly joint: JointTake
   readonly step: TakingStep | null
-  /** The monotonic time of the next store call. Null during a call. */
+  /** The monotonic time at which the take asks again if nothing wakes it. Null during a call. */
   dueAt: number | null
+  /** The store's last answer, and the time of its first refusal. */
+  result?: LimitResult
+  since?: number | undefined
+  /** The last estimate of the grant's time, on the record's clock. */
+  expectedAt?: number | undefined
+  /** The position of a ticket that release 0.9.0 has stored. */
+  oldPosition?: number | undefined
 }
 
 const namesOf = ({ joint }: Take): readonly string[] => joint.requests.map(({ id }) => splitLimitId(id).name)
 
-type StoredTicket = readonly [id: string, step: string | null, ticket: LimitTicket]
+/** Release 0.9.0 reads and writes only the third member. It lets a ticket of an unknown list join one of its own. */
+type StoredTicket = readonly [
+  id: string,
+  step: string | null,
+  old: { readonly from: number },
+  place?: { readonly ticket: LimitTicket; readonly waits: number } & Pick<Take, 'since' | 'expectedAt'>,
+]
+const OLD_TICKET = { level: -1, listId: -1, from: 0, to: 0 }
 
 const readStored = <T>({ endsWithLimitWait, receipts }: CheckpointCache, key: string): T[] =>
   JSON.parse((endsWithLimitWait && receipts.get(key)) || '[]') as T[]
@@ -60,19 +70,6 @@ export interface TakeHost {
   onChange(): void
 }
 
-/**
- * A backlog reserves its times before any call has settled. If the estimates are too high, those times leave most of the
- * quota unused, so a cost that may be an estimate asks for a second prediction. So does any long wait, because the store
- * notices a cancelled backlog only after one window and two grace periods without a grant.
- */
-function firstDelay({ cost, windows }: TakeRequest, waitMs: number): number {
-  const perMs = windows[0]?.perMs ?? 0
-  const isLong = waitMs > LONG_WAIT_MS
-  if (cost === 1 && !isLong) return waitMs
-  const abandonedMs = isLong ? Math.min(...windows.map(spanOf)) + 2 * graceOf(windows) + SHORT_WAIT_MS : 0
-  return Math.min(waitMs, Math.max(SETTLE_MS, 2 * perMs, abandonedMs, waitMs / 10))
-}
-
 export class LimitTakes {
   /** True if the run has ended in order to wait for a limit. */
   hasSuspended = false
@@ -82,7 +79,7 @@ export class LimitTakes {
   readonly #pending = new Set<Take>()
   /** By limit name, the steps that got a grant in this run. Null stands for the code outside steps. */
   readonly #granted = new Map<string, Set<TakingStep | null>>()
-  readonly #sleepers: Sleepers
+  readonly #sleepers = new Set<() => void>()
   readonly #waited: Stopwatch
   #creditedMs = 0
   #storedTickets: StoredTicket[] | null = null
@@ -93,7 +90,6 @@ export class LimitTakes {
     private readonly host: TakeHost | null,
   ) {
     this.#owner = checkpoints.owner
-    this.#sleepers = new Sleepers(this.#owner.env.timers)
     this.#waited = new Stopwatch(this.#owner.env.clock)
     this.#owner.signal().addEventListener('abort', () => this.stop())
   }
@@ -115,6 +111,7 @@ export class LimitTakes {
     } catch (error) {
       if (this.#owner.abortedBy?.code !== 'SUSPENDED') throw error
     } finally {
+      if (!this.hasSuspended || step?.hasFailed === true) void joint.leave(this.#owner.job.id)
       if (joint.holdsUnits) void joint.refund()
       this.#pending.delete(take)
       if (this.#pending.size === 0) this.#owner.env.limitWaiters.runs.delete(this)
@@ -123,12 +120,18 @@ export class LimitTakes {
     return new Promise(() => undefined)
   }
 
-  #restoreTicket({ joint, step }: Take): void {
+  #restoreTicket(take: Take): void {
+    const { joint, step } = take
     for (const request of joint.requests) {
       const index = this.#tickets.findIndex((stored) => stored[0] === request.id && stored[1] === (step?.name ?? null))
       if (index < 0) continue
       joint.awaited = request
-      joint.ticket = this.#tickets.splice(index, 1)[0]?.[2]
+      const [, , old, place] = this.#tickets.splice(index, 1)[0] as StoredTicket
+      joint.ticket = place?.ticket
+      joint.waits = place?.waits ?? 0
+      take.since = place?.since
+      take.expectedAt = place?.expectedAt
+      if (place === undefined) take.oldPosition = old.from
       return
     }
   }
@@ -138,24 +141,43 @@ export class LimitTakes {
     const { limits, clock } = this.#owner.env
     const { joint } = take
     const send: SendTake = (request, change) =>
-      this.checkpoints.retryWhileUnavailable(() => {
-        this.checkpoints.requireActive()
-        const isUrgent = this.host !== null && (this.#wouldRepeatGrant(take) || this.#tickets.length > 0)
-        return limits.send(request, { isUrgent, ...change })
+      this.checkpoints.retryWhileUnavailable(async () => {
+        take.result = await this.#send(take, request, change)
+        take.oldPosition = undefined
+        return take.result
       })
     while (take.step?.hasFailed !== true) {
-      const isFirst = joint.ticket === undefined
       const waitMs = await joint.ask(send)
       this.checkpoints.requireActive()
       if (waitMs === 0) return true
-      const delayMs = isFirst ? firstDelay(joint.awaited, waitMs) : waitMs
+      const { at, latestMs, ticket } = take.result as Required<LimitResult>
+      take.since ??= at
+      // This timer only matters without wake-ups, as after a rollback. It backs off if others keep overtaking.
+      const delayMs = Math.max(latestMs, at < (take.expectedAt ?? 0) ? 0 : Math.floor((at - take.since) / 10))
+      take.expectedAt = at + latestMs
       take.dueAt = clock.monotonic() + delayMs
       this.host?.onChange()
-      // A timer can fire up to a millisecond early, which would cost another call.
-      await this.#waited.runDuring(this.#sleepers.sleep(delayMs + 1))
+      await this.#waited.runDuring(limits.watch.sleep(joint.awaited.id, ticket, delayMs, this.#sleepers))
       take.dueAt = null
     }
     return false
+  }
+
+  async #send({ oldPosition }: Take, request: TakeRequest, change: LimitTake): Promise<LimitResult> {
+    const { env, job } = this.#owner
+    const send = (fields: Partial<LimitTake>): Promise<LimitResult> => {
+      this.checkpoints.requireActive()
+      return env.limits.send(request, { ...change, job: job.id, epoch: leaseEpochOf(job), ...fields })
+    }
+    if (change.ticket !== undefined || change.isProbe === true) return send({})
+    const probe = await send({ isProbe: true })
+    if (probe.waitMs === 0) return probe
+    const isUrgent = change.isUrgent === true || (this.host !== null && this.#wouldRepeatGrant())
+    const waiter = waiterFor(change, await env.limitWaiters.ranks.describe(job, isUrgent))
+    if (oldPosition === undefined) return send({ waiter, isUrgent })
+    // Round 0 precedes every waiter that has joined since the upgrade.
+    const rank = [waiter.order, 0, oldPosition] as const
+    return send({ ticket: { group: waiter.groups[1], rank, cost: change.cost, flow: 0, epoch: 0 } })
   }
 
   /** The tickets of the previous run that no take has presented yet. */
@@ -168,9 +190,9 @@ export class LimitTakes {
     return step === null || (step.hasFailed !== true && this.host?.isRunning(step.name) === true)
   }
 
-  /** The next run would spend this take's turn on an earlier take, so a loop would never finish. */
-  #wouldRepeatGrant(take: Take): boolean {
-    return namesOf(take).some((name) => this.#hasRepeatableGrant(name))
+  /** True if the next run would take again for a call that this run has made, and would repeat that call. */
+  #wouldRepeatGrant(names: readonly string[] = [...this.#granted.keys()]): boolean {
+    return names.some((name) => this.#hasRepeatableGrant(name))
   }
 
   #hasRepeatableGrant(name: string): boolean {
@@ -200,14 +222,17 @@ export class LimitTakes {
   prepareSuspension(otherWaitEndsAt: number): number | null {
     const takes = this.#awaited.toSorted((left, right) => (left.dueAt ?? 0) - (right.dueAt ?? 0))
     const [first] = takes
-    if (first?.dueAt == null || takes.some((take) => take.joint.holdsUnits || this.#wouldRepeatGrant(take))) return null
+    if (first?.dueAt == null || takes.some(({ joint }) => joint.holdsUnits)) return null
+    // The next run would spend this take's units on an earlier take, so a loop would never finish.
+    if (this.#wouldRepeatGrant(takes.flatMap(namesOf))) return null
     const delayMs = Math.ceil(Math.min(first.dueAt, otherWaitEndsAt) - this.#owner.env.clock.monotonic())
-    if (this.#keepsSlot(first, delayMs)) return null
+    if (this.#keepsSlot(delayMs)) return null
     const tries = new Map(readStored<StoredTry>(this.checkpoints.cache, TRIES_KEY))
     for (const { step } of takes) if (step !== null) tries.set(step.name, this.host?.tryOf(step.name) ?? 1)
     const retries = [...tries].filter(([, attempt]) => attempt > 1)
     const { id, cost } = first.joint.awaited
-    return this.#store({ limitWait: { id, cost } }, retries) ? delayMs : null
+    const { rank } = first.joint.ticket as LimitTicket
+    return this.#store({ limitWait: { id, cost, rank } }, retries) ? delayMs : null
   }
 
   /** A retry or a snooze would otherwise present a used ticket, and overtake every waiter. */
@@ -220,7 +245,12 @@ export class LimitTakes {
   #store(head: Pick<StepHead, 'limitWait'>, tries: readonly StoredTry[]): boolean {
     const waiting = this.#awaited.filter(({ joint }) => joint.ticket !== undefined)
     const tickets = [
-      ...waiting.map(({ joint, step }) => [joint.awaited.id, step?.name ?? null, joint.ticket]),
+      ...waiting.map(({ joint: { awaited, ticket, waits }, step, since, expectedAt }) => [
+        awaited.id,
+        step?.name ?? null,
+        OLD_TICKET,
+        { ticket, waits, since, expectedAt },
+      ]),
       ...this.#tickets,
     ]
     const entries = Object.entries({ [TICKETS_KEY]: JSON.stringify(tickets), [TRIES_KEY]: JSON.stringify(tries) })
@@ -235,22 +265,19 @@ export class LimitTakes {
     return creditMs
   }
 
-  #keepsSlot({ joint: { ticket } }: Take, delayMs: number): boolean {
+  #keepsSlot(delayMs: number): boolean {
     const { env, job } = this.#owner
+    if (delayMs <= SECOND_LIMIT_WAIT_MS && this.#wouldRepeatGrant()) return true
     if (delayMs <= (this.checkpoints.cache.endsWithLimitWait ? EARLY_MS : 0)) return true
-    const mayMissTurn = this.#tickets.length > 0 || (ticket?.level === TOP_LEVEL && ticket.from === 0)
-    const maxMs = Math.min(
-      mayMissTurn ? PATIENT_WAIT_MS : SHORT_WAIT_MS,
-      (job.timeoutMs || Number.POSITIVE_INFINITY) / 2,
-    )
+    const maxMs = Math.min(SHORT_WAIT_MS, (job.timeoutMs || Number.POSITIVE_INFINITY) / 2)
     // Under a fast limit every wait is short, and the waiters of a backlog would fill all slots.
     const { runs, max } = env.limitWaiters
-    if (delayMs > maxMs || (!mayMissTurn && !runs.has(this) && runs.size >= max())) return false
+    if (delayMs > maxMs || (!runs.has(this) && runs.size >= max())) return false
     runs.add(this)
     return true
   }
 
   stop(): void {
-    this.#sleepers.wakeAll()
+    for (const wake of this.#sleepers) wake()
   }
 }

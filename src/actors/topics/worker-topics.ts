@@ -13,6 +13,7 @@ export function serveTopics(
   const { env, queues, fleet, dispatcher, notifier, status } = host
   const { backend, clock, timers, warn } = env
   let stealing: WorkStealing | null = null
+  let isHandingOver = false
   const watchedByTopic = new Map<string, readonly WatchedPartition[]>()
   const assignment = new PartitionAssignment({
     ...{ backend, clock, timers, warn, queues, fleet, declaredTopics, status },
@@ -43,11 +44,17 @@ export function serveTopics(
       if (assignment.isMember) void assignment.refresh()
     },
     onLeaving(): void {
+      isHandingOver = true
       // The heartbeat prompts other workers to reassign this worker's partitions.
       if (assignment.isMember) host.heartbeatNow()
     },
-    // A worker that is not claiming must not offer to own partitions, because they would stall.
-    heartbeatFields: () => assignment.heartbeatFields(host.isClaiming()),
+    heartbeatFields() {
+      // An empty list of topics wakes the other workers, which must not repeat for the length of a pause.
+      if (dispatcher.isPaused && !isHandingOver) return {}
+      isHandingOver = false
+      // A worker that is not claiming must not offer to own partitions, because they would stall.
+      return assignment.heartbeatFields(host.isClaiming())
+    },
     memberFields: () => assignment.memberFields(),
     onHeartbeat: () => assignment.onHeartbeat(),
     onHint(): void {

@@ -3,7 +3,7 @@ import { invalidArgument } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { type AnyEntity, type EntityDefinition, isEntityDefinition } from '../../definitions/entity.ts'
 import { HandlerTable } from '../../definitions/handler-table.ts'
-import type { Handler, Holdfast, InlineEntityHandler, InlineHandler, Worker } from '../../index.ts'
+import type { Handler, Holdfast, InlineEntityHandler, InlineHandler, RunLimits, Worker } from '../../index.ts'
 import { withDefaultResources } from '../../testing/default-resources.ts'
 import type { ModuleWorkerOptions } from './options.ts'
 
@@ -34,7 +34,7 @@ export class HoldfastWorkers {
    * with the `thread` option run on the main thread, so that they use the providers that a test has overridden. A
    * resource that `options.resources` omits gets the largest amount that a handler needs.
    */
-  async runUntilEmpty(options: ModuleWorkerOptions = {}): Promise<number> {
+  async runUntilEmpty(options: ModuleWorkerOptions & RunLimits = {}): Promise<number> {
     const handlers = this.#source.inlineHandlers()
     const resources = withDefaultResources(handlers, options.resources)
     return this.#source.hf.runUntilEmpty({ ...options, handlers, resources })

@@ -6,9 +6,9 @@ import type { Backend, BackendOptions, CancelListener, HintListener, HintSubscri
 import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { FinishListeners, jobHintsOf, queuesWithFinishedJobs } from '../shared/finish-listeners.ts'
-import { freedQueues, queuesToHandOver } from '../shared/freed-queues.ts'
-import { localSubscription, neverChanges, noLeaseTracking } from '../shared/local.ts'
+import { hintOthers, localSubscription, neverChanges, noLeaseTracking } from '../shared/local.ts'
 import { MemoryStore } from './store.ts'
+import { runAndWake } from './wake-hints.ts'
 
 export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
   durableJobs: false,
@@ -22,18 +22,6 @@ export const MEMORY_CAPABILITIES: Capabilities = Object.freeze({
   leaseKeeper: 'main',
   ...ALL_FEATURES,
 })
-
-/** The messages that may make jobs ready. */
-const MAKES_JOBS_READY: ReadonlySet<MessageType> = new Set<MessageType>([
-  'job.enqueue',
-  'job.edit',
-  'job.promote',
-  'job.signal',
-  'queue.policy',
-  'key.change',
-  'schedule.change',
-  'dependency.notify',
-])
 
 /** A store and the listeners of all clients that have opened it. */
 interface SharedStore {
@@ -74,23 +62,11 @@ export class MemoryBackend implements Backend {
   call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     try {
       const { store, finishListeners } = this.shared
-      const handler = store.handlers[type] as (request: Request<T>) => Reply<T>
-      const releasedBefore = store.releasedCount
-      const reply = handler(request)
+      const reply = runAndWake(store, type, request, this.hint)
       if (finishListeners.isAwaited) {
         finishListeners.notify(queuesWithFinishedJobs(type, request))
         finishListeners.notify(jobHintsOf(type, request, reply))
       }
-      if (MAKES_JOBS_READY.has(type) || store.releasedCount !== releasedBefore) this.hint(null)
-      else if (type !== 'job.ackAndClaim' || store.hasHadPolicies) {
-        // After an ack, the same worker usually claims the topic's next job in the same call, so no hint is needed.
-        const wakesTopics = type !== 'job.ackAndClaim'
-        for (const queue of freedQueues(type, request, reply))
-          if (store.isLimited(queue) || (wakesTopics && store.isTopic(queue))) this.hint(queue)
-      }
-      if (type === 'job.ackAndClaim')
-        for (const queue of queuesToHandOver(request as Request<'job.ackAndClaim'>, reply as Reply<'job.ackAndClaim'>))
-          this.hint(queue)
       if (type === 'job.cancel') for (const listener of this.shared.cancelListeners) listener()
       return Promise.resolve(reply)
     } catch (error) {
@@ -98,7 +74,7 @@ export class MemoryBackend implements Backend {
     }
   }
 
-  private hint(queue: string | null): void {
+  private readonly hint = (queue: string | null): void => {
     for (const listener of this.shared.listeners) listener(queue)
   }
 
@@ -110,7 +86,7 @@ export class MemoryBackend implements Backend {
       listeners.delete(listener)
       if (onCancel !== undefined) cancelListeners.delete(onCancel)
     })
-    return { ...subscription, receivesCancels: true }
+    return { ...subscription, receivesCancels: true, handOver: () => hintOthers(listeners, listener) }
   }
 
   onJobsFinished(queue: string, listener: () => void): () => void {

@@ -27,7 +27,7 @@ import { edit } from './deduplication/edit.ts'
 import { JobKeys } from './deduplication/job-keys.ts'
 import { Dependencies } from './dependencies/dependencies.ts'
 import { applyAck, deadLetter, updateJobs } from './jobs/ack.ts'
-import { cancel, linkReplayToSource, promote, remove, type StoreAccess, signal } from './jobs/control.ts'
+import { cancel, linkReplay, linkReplayToSource, promote, remove, type StoreAccess, signal } from './jobs/control.ts'
 import { type ReadyRows, takeReadyJobs } from './jobs/deferred-types.ts'
 import { Queue } from './jobs/queue.ts'
 import { JobRow } from './jobs/row.ts'
@@ -36,7 +36,7 @@ import { countJobsByQueue } from './jobs/view.ts'
 import { listKeys } from './limits/key-list.ts'
 import type { ClaimContext, LimitedClaim, Limiter } from './limits/limiter.ts'
 import { NamedLimits } from './limits/named-limits.ts'
-import { changePolicy, policyOf, restrictionsOf, usageOf } from './limits/policy.ts'
+import { changePolicy, demandLimitsOf, policyOf, restrictionsOf, usageOf } from './limits/policy.ts'
 import { readOutputPage } from './live-output/chunks.ts'
 import { ClockMark, repairJobs } from './maintenance/clock.ts'
 import { deferredTypesIn, expire, maintain, purge, readFinished } from './maintenance/maintenance.ts'
@@ -120,6 +120,10 @@ export class MemoryStore {
     'job.promote': (request) => promote(this.context, request, this.clock.now()),
     'job.steps': (request) => view.readSteps(this.jobs, request, this.clock.now()),
     'job.replays': ({ ids }) => ({ replays: ids.map((id) => [...(this.jobs.get(id)?.view.steps?.replays ?? [])]) }),
+    'job.linkReplays': ({ links }) => {
+      for (const link of links) linkReplay(this.context, link)
+      return {}
+    },
     'job.signal': (request) => signal(this.context, request, this.clock.now()),
     'job.states': (request) => view.readStates(this.jobs, request),
     'job.edit': (request) => edit(this.context, request, this.clock.now()),
@@ -148,6 +152,13 @@ export class MemoryStore {
     'entity.kinds': (request) => this.entities.kinds(request),
     'queue.stats': ({ queues }) => ({ queues: countJobsByQueue(queues, this.queues, this.clock.now()) }),
     'queue.policy': (request) => this.policy(request),
+    'queue.demand': ({ queues }) => ({
+      ...demandLimitsOf(
+        queues.flatMap((name) => this.queues.get(name) ?? []),
+        this.clock.now(),
+      ),
+      handoffs: this.dependencies.parents.pendingQueues(),
+    }),
     'queue.finished': (request) => readFinished(this.context, request, this.clock.now()),
     'queue.front': ({ queue, types, limit }) => ({ jobs: this.queues.get(queue)?.front(types, limit) ?? [] }),
     'queue.skipped': ({ queues }) => ({
@@ -471,6 +482,7 @@ export class MemoryStore {
     const reply = this.dependencies.withFinishedParents({
       ackResults,
       expired: expired.map((row) => view.toExpiredLease(row, now)),
+      ...this.namedLimits.due(now),
     })
     return this.dependencies.isDue(now) ? { ...reply, dependenciesDue: true } : reply
   }

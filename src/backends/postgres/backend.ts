@@ -39,20 +39,19 @@ import { durabilityOf } from './connection/server-facts.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
 import { ScanPositions } from './jobs/claim/scan-position.ts'
-import { DeferredReleases } from './jobs/deferred-releases.ts'
+import { DeferredReleases, demandWithDeferred } from './jobs/deferred-releases.ts'
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
 import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
 import { renewLeases } from './jobs/lease/renew.ts'
 import { lockHolders } from './jobs/lock-holders.ts'
 import { runUpdates } from './jobs/update.ts'
-import { archiveKeyStatus } from './maintenance/archive-key.ts'
+import { archiveKeyStatus, replayIndexStatus } from './maintenance/archive-key.ts'
 import { missingRights, partitionPublications } from './maintenance/health-checks.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
 import { checkLedger, migrate, readSchemaFiles, resolveSchema } from './migrate.ts'
 import { EarlyNotifications } from './notify/early-notifications.ts'
-import type { FinishNotifications } from './notify/finish-notifications.ts'
-import { openWake } from './notify/open-wake.ts'
-import type { OwnerWake, Placement } from './notify/owner-wake.ts'
+import { type Notifications, openWake } from './notify/open-wake.ts'
+import type { Placement } from './notify/owner-wake.ts'
 import type { Wake } from './notify/wake.ts'
 import { Runner } from './runner.ts'
 import { Statements } from './statement.ts'
@@ -79,14 +78,11 @@ export interface PostgresBackendOptions extends BackendOptions {
   readonly location: PostgresLocation
 }
 
-interface BackendParts {
+interface BackendParts extends Notifications {
   readonly db: PostgresDatabase
   readonly runner: Runner
   readonly schema: string
   readonly schemaVersion: number
-  readonly wake: Wake
-  readonly owners: OwnerWake
-  readonly finishNotifications: FinishNotifications
   readonly transactional: PostgresTransactional
   readonly deferred: DeferredReleases
   readonly maintenance: Maintenance
@@ -130,6 +126,7 @@ export class PostgresBackend implements Backend {
       ...plans,
       'lease.renew': renewLeases,
       'job.update': runUpdates,
+      'queue.demand': demandWithDeferred,
       *'job.states'(request) {
         const reply = yield* plans['job.states'](request)
         return request.locksOf === undefined ? reply : { ...reply, lockHolders: yield* lockHolders(request.locksOf) }
@@ -176,7 +173,8 @@ export class PostgresBackend implements Backend {
       const maintenance = new Maintenance({ db, schema: location.schema, clock, timers, warn })
       if (location.isMigrating) await maintenance.prepare()
       const call: Backend['call'] = (type, request) => backend.call(type, request)
-      const { wake, owners, finishNotifications } = await openWake(db, options, call)
+      const notifications = await openWake(db, options, call)
+      const { wake, owners, finishNotifications, deferredWakes } = notifications
       const notify = (queue: string, jobs: readonly Placement[] = []): void => {
         if (!owners.announce(queue, jobs)) wake.ready(queue)
       }
@@ -184,11 +182,12 @@ export class PostgresBackend implements Backend {
         finishNotifications.published(hint, partitions)
       const deferred = new DeferredReleases(runner, notify)
       const releaseDeferred = (): void => deferred.releaseInBackground()
-      const callbacks = { notify, notifyPublished, releaseDeferred }
+      const notifyLater = (queue: string): void => deferredWakes.add(queue)
+      const callbacks = { notify, notifyLater, notifyPublished, releaseDeferred }
       const transactional = new PostgresTransactional({ statements, mark, server, ...callbacks })
       const { schema } = location
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
-      const services = { wake, owners, finishNotifications, transactional, deferred, maintenance, options, leases }
+      const services = { ...notifications, transactional, deferred, maintenance, options, leases }
       const backend: PostgresBackend = new PostgresBackend({ db, runner, schema, schemaVersion: version, ...services })
       return backend
     } catch (error) {
@@ -225,7 +224,10 @@ export class PostgresBackend implements Backend {
     // Register the topics that this process claims from.
     if (type === 'job.ackAndClaim') wake.registerTopics(topicsOf(request as Request<'job.ackAndClaim'>))
     const enqueued = type === 'job.enqueue' ? (request as Request<'job.enqueue'>).jobs : []
-    if (early?.finish() !== true)
+    this.parts.deferredWakes.afterCall(type, request, reply as Reply<T>)
+    if (CONCERNS_ALL_SERVICES.has(type))
+      for (const queue of queuesToWake(type, request, reply as Reply<T>)) wake.foundJobsForOthers(queue)
+    else if (early?.finish() !== true)
       this.wakeWorkers(queuesToWake(type, request, reply as Reply<T>), enqueued, enqueueStartedAt)
     for (const queue of this.limitedQueues.freedBy(type, request, reply as Reply<T>)) wake.ready(queue)
     if (type === 'job.ackAndClaim')
@@ -241,13 +243,13 @@ export class PostgresBackend implements Backend {
     enqueued: Request<'job.enqueue'>['jobs'],
     enqueueStartedAt?: number,
   ): void {
-    const { wake, owners } = this.parts
-    for (const queue of queues)
-      if (
-        queue === null ||
-        !(wake.followsDelayedJob(queue, enqueued) || owners.announce(queue, enqueued, enqueueStartedAt))
-      )
+    const { wake, owners, deferredWakes } = this.parts
+    for (const queue of queues) {
+      // The earlier job may have been cancelled, so that no worker waits for it.
+      if (queue !== null && wake.followsDelayedJob(queue, enqueued)) deferredWakes.add(queue)
+      else if (queue === null || !owners.announce(queue, enqueued, enqueueStartedAt))
         wake.ready(queue, enqueueStartedAt)
+    }
   }
 
   private run(type: PlannedType, request: LockWait, onRequest?: OnRequest): Promise<unknown> {
@@ -300,6 +302,7 @@ export class PostgresBackend implements Backend {
       ? {
           missingRights: await missingRights(db, schema, readSchemaFiles().routines),
           archiveKey: await archiveKeyStatus(db, schema),
+          ...(await replayIndexStatus(db, schema)),
           ...(await partitionPublications(db, schema)),
         }
       : {}
@@ -345,11 +348,19 @@ export class PostgresBackend implements Backend {
 
   async close(): Promise<void> {
     this.isClosed = true
+    await this.parts.flushNotifications()
     this.parts.finishNotifications.close()
     await Promise.all([this.parts.leases?.close(), this.parts.wake.close()])
     await Promise.all([this.parts.db, ...this.moveConnections].map((each) => each.close()))
   }
 }
+
+/** These messages can unblock jobs of any type, so an idle worker in this process cannot answer for the others. */
+const CONCERNS_ALL_SERVICES: ReadonlySet<MessageType> = new Set<MessageType>([
+  'queue.policy',
+  'key.change',
+  'store.maintain',
+])
 
 /** The messages that cannot skip a locked row, and of which a process can send many at once. */
 const POLLING: ReadonlySet<MessageType> = new Set<MessageType>([

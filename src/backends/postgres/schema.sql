@@ -216,6 +216,10 @@ CREATE TABLE holdfast.archive (
 CREATE INDEX archive_by_queue ON holdfast.archive (namespace_id, queue, seq);
 CREATE INDEX archive_unsuccessful ON holdfast.archive (namespace_id, state, seq) WHERE state <> 'completed';
 CREATE INDEX archive_sequence ON holdfast.archive (sequence, seq) WHERE sequence IS NOT NULL;
+-- The dead letters whose `steps` list a replay (see steps.sql). Users' text cannot match, because its quotes are escaped.
+-- A regular expression would need four bytes per character, and fail above 256 MB.
+CREATE INDEX archive_replayed ON holdfast.archive (namespace_id, queue)
+  WHERE state = 'dlq' AND steps::text LIKE ANY (ARRAY['%"key":">%', '%"key": ">%', '%"key" : ">%']);
 CREATE INDEX archive_output ON holdfast.archive (namespace_id, output_until) WHERE output_until IS NOT NULL;
 
 -- Jobs whose day has no partition. Retention deletes them row by row.
@@ -715,6 +719,14 @@ CREATE TABLE holdfast.named_limit (
 ) WITH (fillfactor = 50);
 
 CREATE INDEX named_limit_expiry ON holdfast.named_limit (namespace_id, expires_at);
+
+-- The waiting list of each row of `named_limit` (see shared/limit-entries.ts).
+CREATE TABLE holdfast.limit_waiter (
+  namespace_id integer NOT NULL,
+  id text COLLATE "C" NOT NULL,
+  entry text COLLATE "C" NOT NULL,
+  PRIMARY KEY (namespace_id, id, entry)
+);
 
 -- The expiring locks that choose one worker for each periodic task.
 CREATE UNLOGGED TABLE holdfast.task_lock (

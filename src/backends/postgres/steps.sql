@@ -207,7 +207,10 @@ CROSS JOIN LATERAL (
 -- replay.
 --! rows: id text, key text
 UPDATE holdfast.archive AS archive
-SET steps = (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
+SET steps = CASE
+  WHEN archive.steps::jsonb @> jsonb_build_array(jsonb_build_object('key', input.key)) THEN archive.steps
+  ELSE (coalesce(archive.steps::jsonb, '[]') || jsonb_build_object('key', input.key))::json
+END
 FROM unnest(:rows) AS input (id, key)
 WHERE @archive_by_id(input)
 RETURNING 1

@@ -8,6 +8,7 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { type EnqueueResult, type LeaseRef, streamHint } from '../protocol/index.ts'
+import { isDueLater } from '../sql/jobs/deferred-wakes.ts'
 import { enqueue } from '../sql/jobs/enqueue.ts'
 import { wakesWorkers } from '../sql/jobs/wake-hints.ts'
 import type { AtomicStep, Plan, Row, Step, StepResult } from '../sql/plan.ts'
@@ -36,6 +37,8 @@ export interface PostgresTransactionalOptions {
   readonly server: string
   /** Wakes an idle worker in this process or another. */
   readonly notify: (queue: string, jobs?: readonly Placement[]) => void
+  /** Tells the workers of a job that is not due soon. */
+  readonly notifyLater: (queue: string) => void
   /** Wakes waiting consumers in this process or another. */
   readonly notifyPublished: (hint: string, partitions: readonly number[]) => void
   /** Called when a transaction that locked deduplication keys or deferred a sequence has ended. */
@@ -89,6 +92,8 @@ export class PostgresTransactional implements TransactionalEnqueue {
    */
   written(job: JobDefinition, result: EnqueueResult, onEnd: ((listener: () => void) => void) | null): void {
     if (job.deduplication !== undefined || job.sequence !== undefined) onEnd?.(this.options.releaseDeferred)
+    if (isDueLater(job, result))
+      onEnd?.(this.notifierFor(`${job.queue}/later`, () => this.options.notifyLater(job.queue)))
     if (!wakesWorkers(job, result)) return
     const { queue, keyHash } = job
     const { notify } = this.options

@@ -408,6 +408,8 @@ export interface JobProtocol {
       readonly expired: readonly ExpiredLease[]
       /** Set if `dependency.due` has work to return. */
       readonly dependenciesDue?: true
+      /** The keys of named limits whose next call is overdue. Absent if there are none. */
+      readonly dueLimits?: readonly string[]
     }
   }
   'job.update': {
@@ -453,7 +455,13 @@ export interface JobProtocol {
   }
   /** Makes scheduled and retrying jobs due now. */
   'job.promote': {
-    request: { readonly ids: readonly JobId[] }
+    /**
+     * With `keepsWaits`, a job that its worker has suspended or released with a delay is `invalid_state`.
+     *
+     * `releasedBy` has a lease epoch for each job. A job is then promoted only during the delay with which that run has
+     * released it, and a sleep of that run does not end. A missing job may count as `invalid_state`.
+     */
+    request: { readonly ids: readonly JobId[]; readonly keepsWaits?: true; readonly releasedBy?: readonly number[] }
     reply: { readonly outcomes: readonly PromoteOutcome[] }
   }
   /**

@@ -67,9 +67,18 @@ export interface KeyQuery {
    * override or a pause that the store checks, and a page can be empty even though it has a cursor.
    */
   readonly onlyPaused?: true
+  /** Adds `demand` to the reply. Requires `keys: null`, without `onlyPaused`. */
+  readonly withDemand?: true
   readonly limit: number
   /** The opaque cursor from the previous reply. Null starts at the first key. */
   readonly cursor: string | null
+}
+
+export interface KeyDemand {
+  /** How many waiting jobs of the listed keys may start now, under the limits of their keys. */
+  readonly startable: number
+  /** The ready jobs without a key, counted like the `waiting` jobs of a key. */
+  readonly keyless: number
 }
 
 /** The settings of a queue or key that matter for jobs which are leased but have not started. */
@@ -103,6 +112,11 @@ export interface KeyProtocol {
    */
   'key.list': {
     request: KeyQuery
-    reply: { readonly keys: readonly KeyUsage[]; readonly cursor: string | null; readonly isPartial: boolean }
+    reply: {
+      readonly keys: readonly KeyUsage[]
+      readonly cursor: string | null
+      readonly isPartial: boolean
+      readonly demand?: KeyDemand
+    }
   }
 }

@@ -134,7 +134,13 @@ export interface MovedStream {
 /** Records are imported in the order of these kinds, except that the chunks of a page of jobs follow that page. */
 export interface MoveRecords {
   /** `state` is the stored JSON. A store may drop a record at `expiresAt`, also during the move. */
-  limit: { readonly id: string; readonly state: string; readonly expiresAt: number }
+  limit: {
+    readonly id: string
+    readonly state: string
+    readonly expiresAt: number
+    /** The sorted entries of the waiting list. Absent if nothing waits. */
+    readonly entries?: readonly string[]
+  }
   queue: MovedQueue
   key: MovedKey
   /**

@@ -57,10 +57,23 @@ export const signalsAfter = (
 /** The largest checkpoint number that every backend can store. A read after it returns only the signals. */
 export const LAST_CHECKPOINT = 2 ** 14 - 1
 
+/**
+ * Takes the place of a replay's id under a dead sub-job whose caller starts the call again. No job continues such a
+ * sub-job. Release 0.9.0 reads the entry as a replay that was deleted.
+ */
+export const WITH_CALLER = 'caller'
+export const isOwnReplay = (id: JobId): boolean => id !== WITH_CALLER
+
+export interface ReplayLink {
+  readonly source: JobId
+  readonly replay: JobId
+}
+
 /** The outcome of a signal to a finished job. A key that the job has seen is a duplicate, and is not forwarded. */
 export function outcomeWhenFinished(replays: readonly JobId[], isDuplicate: boolean): SignalOutcome {
-  if (replays.length === 0) return 'already_terminal'
-  return isDuplicate ? 'stored' : { forwardTo: replays }
+  const forwardTo = replays.filter(isOwnReplay)
+  if (forwardTo.length === 0) return 'already_terminal'
+  return isDuplicate ? 'stored' : { forwardTo }
 }
 
 /**
@@ -99,10 +112,15 @@ export interface StepProtocol {
     request: { readonly queries: readonly StepQuery[] }
     reply: { readonly jobs: readonly (JobSteps | null)[]; readonly nowMs: number }
   }
-  /** The replays that continue each finished job, oldest first. A replay stays listed after it is deleted. */
+  /** The replays of each finished job, or `WITH_CALLER`, oldest first. A replay stays listed after it is deleted. */
   'job.replays': {
     request: { readonly ids: readonly JobId[] }
     reply: { readonly replays: readonly (readonly JobId[])[] }
+  }
+  /** Lists replays that no enqueue has recorded. The sources are distinct, and a known link is ignored. */
+  'job.linkReplays': {
+    request: { readonly links: readonly ReplayLink[] }
+    reply: Record<never, never>
   }
   'job.signal': {
     request: { readonly signals: readonly NewSignal[] }

@@ -24,6 +24,8 @@ export interface QueueStats {
    * to `queued` only when a worker or maintenance moves them. Absent if no job is due.
    */
   readonly due?: DueCounts
+  /** How many of the dead letters in `counts` were replayed. The others are open. Absent if none was replayed. */
+  readonly replayed?: number
   /** The age of the oldest ready job, including jobs that are due. Null if there is none. */
   readonly oldestReadyMs: number | null
 }
@@ -318,6 +320,22 @@ export interface StoreProtocol {
   'queue.front': {
     request: { readonly queue: string; readonly types: readonly string[]; readonly limit: number }
     reply: { readonly jobs: readonly { readonly type: string; readonly priority: number }[] }
+  }
+  /** Returns what the demand gauge needs besides counts and policies. It writes nothing and examines no ready jobs. */
+  'queue.demand': {
+    /** `rateLimited` lists those of `queues` that have a rate limit, so that a store need not check the others. */
+    request: { readonly queues: readonly string[]; readonly rateLimited: readonly string[] }
+    reply: {
+      /** The tokens of those `queues` that have a rate limit. */
+      readonly rates: readonly { readonly queue: string; readonly tokens: number }[]
+      /** Those of `queues` in which a key has an override or a pause. */
+      readonly keyedQueues: readonly string[]
+      /**
+       * The queues with a step between two jobs that any worker would finish: notifying a child, relaying an entity's
+       * messages, or releasing a deferred job. Null stands for an unknown queue. The list may be a sample.
+       */
+      readonly handoffs: readonly (string | null)[]
+    }
   }
   /** Returns the times of up to `FINISHED_PAGE_SIZE` finished jobs in enqueue order, starting after a `seq`. */
   'queue.finished': {

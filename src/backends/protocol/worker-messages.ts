@@ -5,6 +5,7 @@
 import type { HookTargets } from '../../core/hooks.ts'
 import type { JobRetention, TerminalState } from '../../core/job.ts'
 import type { SeriesNumbers } from '../../core/series.ts'
+import type { WorkerProblem } from '../../core/worker-problem.ts'
 import type { WorkerUsage } from '../../core/worker-usage.ts'
 import type { RetentionCounts } from './store-messages.ts'
 
@@ -59,6 +60,8 @@ export interface Heartbeat extends WorkerUsage {
   readonly running: number
   /** The worker has stopped claiming and is waiting for its running jobs to finish. */
   readonly isStopping: boolean
+  /** The worker claims nothing until it is resumed. Absent otherwise, and once the worker is stopping. */
+  readonly isPaused?: boolean
   /** The worker is starting, and claims nothing until its modules have loaded. Absent otherwise. */
   readonly isLoading?: boolean
   /** The host name of the worker's machine. */
@@ -88,6 +91,8 @@ export interface Heartbeat extends WorkerUsage {
   readonly unreadableTypes?: readonly string[]
   /** The job types whose blobs the worker cannot upload or load, up to 20. Absent if there are none. */
   readonly blobErrors?: readonly BlobError[]
+  /** The worker's problems, up to 2 KiB of JSON. Absent if there are none. */
+  readonly problems?: readonly WorkerProblem[]
   /** The definitions of entities, and those with failure hooks or a raised crash limit. Absent if there are none. */
   readonly definitions?: readonly PublishedDefinition[]
   /** The worker's retention: first the general ages, then the overrides. Older releases do not report it. */

@@ -170,6 +170,7 @@ export class RedisBackend implements Backend {
     this.parts.wake.close()
     this.parts.store.outbox.close()
     this.parts.finishNotifications.close()
+    await this.parts.wake.flush()
     await Promise.all([this.parts.leases?.close(), this.parts.servers.close()])
   }
 }

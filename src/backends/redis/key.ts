@@ -29,7 +29,8 @@ export const seriesKey = (namespace: string, everyMs: number, startsAt: number):
 /** The record of one key of a named limit. */
 export const namedLimitKey = (namespace: string, id: string): string =>
   `${PREFIX}{${namespace}}:${Key.named_limit}:${id}`
-export const namedLimitsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.named_limits}`
+export const limitWaitersKey = (namespace: string, id: string): string =>
+  `${PREFIX}{${namespace}}:${Key.limit_waiters}:${id}`
 /** The jobs of schedule ticks that are not enqueued yet. */
 export const scheduleJobsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.schedule_jobs}`
 export const shortenedHistoryKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.shortened_history}`

@@ -23,6 +23,7 @@ import { MixedQueues } from './jobs/mixed-queues.ts'
 import { readJobs, readPositions } from './jobs/read.ts'
 import { readStats } from './jobs/stats.ts'
 import { applyUpdates, logs, states } from './jobs/update.ts'
+import { readDemand } from './limits/demand.ts'
 import { changeKeys, listKeys } from './limits/keys.ts'
 import { changeNamedLimit, listNamedLimits } from './limits/named-limits.ts'
 import { policy, readRestrictions } from './limits/policy.ts'
@@ -42,7 +43,7 @@ import { getEntities, listEntities, readEntityKinds } from './sequences/entities
 import { hasEffects, isEntityMessage, Outbox } from './sequences/outbox.ts'
 import { readSequence } from './sequences/sequences.ts'
 import type { RedisSession } from './session.ts'
-import { enqueueWithSteps, inheritsSteps, replays, signal, steps } from './steps/checkpoints.ts'
+import { enqueueWithSteps, inheritsSteps, linkReplays, replays, signal, steps } from './steps/checkpoints.ts'
 import { Streams } from './streams/streams.ts'
 import { describeTopics } from './topics/topic.ts'
 
@@ -90,6 +91,7 @@ export class RedisStore {
       onJobUnblocked: (queue) => queues.ready(queue),
       onJobsFinished: onFinished,
       onTypeParked: (queue) => queues.wakeOthers(queue),
+      onOtherTypesWaiting: (queue, hasFreedLimit) => queues.otherTypesWait?.(queue, hasFreedLimit),
       mixedQueues: new MixedQueues(clock),
       lostClaims: new LostClaims(session),
     }
@@ -144,6 +146,7 @@ export class RedisStore {
     'job.logs': (request) => logs(this.session, request),
     'job.steps': (request) => steps(this.session, request),
     'job.replays': (request) => replays(this.session, request),
+    'job.linkReplays': (request) => linkReplays(this.session, request),
     'job.signal': async (request) => {
       const reply = await signal(this.session.following(request), request, this.onReady)
       this.announce(jobHintsOf('job.signal', request, reply))
@@ -173,6 +176,7 @@ export class RedisStore {
     'entity.kinds': async (request) => readEntityKinds(this.session, request, await this.registry.readEffectQueues()),
     'queue.stats': (request) => readStats(this.context, request),
     'queue.policy': (request) => policy(this.context, request),
+    'queue.demand': (request) => readDemand(this.context, request),
     'queue.finished': (request) => readFinished(this.session, request),
     'queue.front': (request) => readFront(this.session, request),
     'queue.skipped': (request) => skippedTypes(this.session, request),

@@ -36,6 +36,22 @@ export function freedQueues<T extends MessageType>(type: T, request: Request<T>,
   }
 }
 
+/** A job that is cancelled or removed may have blocked a sequence, a partition or a debounce key. */
+export function queuesWithRemovedJobs<T extends MessageType>(
+  type: T,
+  request: Request<T>,
+  reply: Reply<T>,
+): Iterable<string> {
+  if (type === 'queue.purge' && (reply as Reply<'queue.purge'>).removed > 0)
+    return [(request as Request<'queue.purge'>).queue]
+  if (type !== 'job.cancel' && type !== 'job.remove') return NONE
+  const { outcomes } = reply as Reply<'job.cancel' | 'job.remove'>
+  const { ids } = request as Request<'job.cancel' | 'job.remove'>
+  return new Set(
+    ids.filter((_, index) => outcomes[index] === 'cancelled' || outcomes[index] === 'removed').map(queueOf),
+  )
+}
+
 /** Only a forced cancellation ends a running attempt. Otherwise the attempt ends later, with its ack. */
 function queuesFreedByCancel({ ids, force }: Request<'job.cancel'>, reply: Reply<'job.cancel'>): ReadonlySet<string> {
   return force ? new Set(ids.filter((_, index) => reply.outcomes[index] === 'cancelled').map(queueOf)) : NONE

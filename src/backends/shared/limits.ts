@@ -111,10 +111,14 @@ export interface ClaimOutcome {
   readonly hasParked: boolean
 }
 
-/** Returns the limit that made a claim return fewer jobs than requested although work remained, or null if none did. */
+/**
+ * Returns the limit that made a claim return fewer jobs than requested although work remained, or null if none did. A
+ * full claim that took the last token reports the rate limit too, or no worker would learn when the next token is due.
+ */
 export function throttleOf({ slots, tokens }: Allowance, outcome: ClaimOutcome): ThrottleReason | null {
   const { requested, granted, hasReady, hasParked } = outcome
-  if (granted >= requested || !(hasReady || hasParked)) return null
+  if (!(hasReady || hasParked)) return null
+  if (granted >= requested) return granted > 0 && granted >= tokens && tokens < slots ? 'RATE_EXCEEDED' : null
   // The queue's own limits had room left, so only the limits of concurrency keys can have held jobs back.
   if (granted < Math.min(slots, tokens)) return hasReady ? null : 'KEY_LIMIT_EXCEEDED'
   return slots <= tokens ? 'IN_FLIGHT_EXCEEDED' : 'RATE_EXCEEDED'

@@ -1,4 +1,6 @@
 /** Serializes a worker's heartbeat for storage. Unreadable records, such as those of a newer version, are skipped. */
+
+import type { WorkerProblem } from '../../core/worker-problem.ts'
 import type { HandlerUsage, PoolUsage, ResourceUsage, WorkerUsage } from '../../core/worker-usage.ts'
 import type { BlobError, Heartbeat, RetentionCounts, StoredWorker } from '../protocol/index.ts'
 
@@ -6,7 +8,14 @@ import type { BlobError, Heartbeat, RetentionCounts, StoredWorker } from '../pro
 const STORED_NAME = { queues: 'lanes', moreQueues: 'moreLanes' } as const
 
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
-  const text = JSON.stringify({ [STORED_NAME.queues]: queues, [STORED_NAME.moreQueues]: moreQueues, ...info })
+  // Earlier releases know no pause, but expect no claims from a stopping worker.
+  const isStopping = info.isStopping || info.isPaused === true
+  const text = JSON.stringify({
+    [STORED_NAME.queues]: queues,
+    [STORED_NAME.moreQueues]: moreQueues,
+    ...info,
+    isStopping,
+  })
   // Earlier releases would take a loading worker for one that claims. They skip a record that is a JSON string.
   return info.isLoading ? JSON.stringify(text) : text
 }
@@ -37,6 +46,12 @@ const parseResource = ({ name, capacity, used }: Fields): readonly ResourceUsage
 
 const parseBlobError = ({ type, message, isPostponed }: Fields): readonly BlobError[] =>
   isText(type) && isText(message) ? [{ type, message, isPostponed: isPostponed === true }] : []
+
+/** Accepts any kind, so that the problems of a later release are shown too. */
+const isProblem = (value: unknown): value is WorkerProblem =>
+  isFields(value) &&
+  [value.kind, value.text, value.type ?? ''].every(isText) &&
+  (value.error === undefined || (isFields(value.error) && isText(value.error.code) && isText(value.error.message)))
 
 function parsePool(pool: Fields): readonly PoolUsage[] {
   const { kind, types, size, running, limit } = pool
@@ -101,7 +116,8 @@ export function readWorker(
       moreQueues: numberOrZero(info[STORED_NAME.moreQueues]),
       concurrency: numberOrZero(info.concurrency),
       running: numberOrZero(info.running),
-      isStopping: info.isStopping === true,
+      isStopping: info.isStopping === true && info.isPaused !== true,
+      ...(info.isPaused === true && { isPaused: true }),
       host: isText(info.host) ? info.host : '',
       pid: numberOrZero(info.pid),
       upMs: numberOrZero(info.upMs),
@@ -120,6 +136,7 @@ export function readWorker(
       ...(info.isWaitingForJobs === true ? { isWaitingForJobs: true } : {}),
       ...(Array.isArray(info.unreadableTypes) ? { unreadableTypes: stringsOrEmpty(info.unreadableTypes) } : {}),
       ...(Array.isArray(info.blobErrors) && { blobErrors: info.blobErrors.filter(isFields).flatMap(parseBlobError) }),
+      ...(Array.isArray(info.problems) && { problems: info.problems.filter(isProblem) }),
       ...(Array.isArray(info.retentionMs) && { retentionMs: info.retentionMs.filter((each) => each !== null) }),
       ...(isCounts(info.retentionCounts) && { retentionCounts: info.retentionCounts }),
       ...parseUsage(info),

@@ -19,6 +19,7 @@ import { get, history, idempotencyOwner, positions, states } from './jobs/read.t
 import { expire, purge, remove } from './jobs/remove.ts'
 import { stats } from './jobs/stats.ts'
 import { logs, updateJobs } from './jobs/update.ts'
+import { readDemand } from './limits/demand.ts'
 import { changeKeys } from './limits/keys/key-change.ts'
 import { listKeys } from './limits/keys/key-list.ts'
 import { changeNamedLimit, listNamedLimits } from './limits/named-limits.ts'
@@ -35,7 +36,7 @@ import { changeSchedules, listSchedules } from './schedules/schedule.ts'
 import { deliverEffects } from './sequences/effects.ts'
 import { getEntities, listEntities, listEntityKinds } from './sequences/entities.ts'
 import { getSequence } from './sequences/sequences.ts'
-import { replays, signal, steps } from './steps/checkpoints.ts'
+import { linkReplays, replays, signal, steps } from './steps/checkpoints.ts'
 import { changeGroups, prune } from './streams/group.ts'
 import { deleteStream, describeStreams, readEvents } from './streams/stream.ts'
 import { describeTopics } from './topics/topic.ts'
@@ -71,6 +72,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'job.liveOutput': liveOutput,
     'job.steps': steps,
     'job.replays': replays,
+    'job.linkReplays': linkReplays,
     'job.signal': signal,
     'job.states': states,
     'job.cancel': cancel,
@@ -97,6 +99,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'limit.list': listNamedLimits,
     'queue.restrictions': restrictions,
     'queue.finished': readFinished,
+    'queue.demand': readDemand,
     'queue.front': readFront,
     'queue.skipped': skippedTypes,
     'queue.purge': purge,
@@ -144,6 +147,7 @@ const READS: ReadonlySet<MessageType> = new Set<MessageType>([
   'queue.stats',
   'queue.restrictions',
   'queue.finished',
+  'queue.demand',
   'queue.front',
   'queue.skipped',
   'key.list',

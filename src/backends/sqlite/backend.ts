@@ -2,7 +2,7 @@
  * The main-thread side of the SQLite backend. It posts each message to the store thread and waits for the reply. If the
  * thread dies, the calls in flight fail with an unknown outcome, and the next call starts a new thread.
  */
-import { sharedMonotonic, systemClock } from '../../core/clock.ts'
+import { sharedMonotonic, systemClock, systemTimers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type {
   Backend,
@@ -19,12 +19,14 @@ import type { Mover } from '../mover.ts'
 import { isJobHint, type MessageType, type Reply, type Request } from '../protocol/index.ts'
 import { FinishListeners, jobHintsOf, streamsWritten } from '../shared/finish-listeners.ts'
 import { LimitedQueues } from '../shared/freed-queues.ts'
-import { localSubscription, neverChanges } from '../shared/local.ts'
+import { hintOthers, localSubscription, neverChanges } from '../shared/local.ts'
+import { DeferredWakes } from '../sql/jobs/deferred-wakes.ts'
 import { queuesToWake } from '../sql/jobs/wake-hints.ts'
 import { type ConnectionOptions, MEMORY_PATH } from './connection/connection.ts'
 import type { Call } from './connection/group-commit.ts'
 import { LongReads } from './connection/long-reads.ts'
 import { StoreThread } from './connection/thread.ts'
+import type { WatchPurpose } from './connection/thread-messages.ts'
 import { SqliteTransactional } from './transactional.ts'
 
 export type SqliteBackendOptions = BackendOptions & ConnectionOptions
@@ -61,6 +63,7 @@ export class SqliteBackend implements Backend {
   readonly limits = { enqueueJobs: 1_000, acksPerCall: 1_000, claimJobs: 1_000 }
   readonly onChange = neverChanges
   private readonly limitedQueues = new LimitedQueues()
+  private readonly deferredWakes = new DeferredWakes(systemTimers, (queue) => this.hint(queue))
   private readonly listeners = new Set<HintListener>()
   private readonly cancelListeners = new Set<CancelListener>()
   private readonly finishListeners = new FinishListeners()
@@ -117,28 +120,29 @@ export class SqliteBackend implements Backend {
     const originMs = sharedMonotonic() - this.options.clock.monotonic()
     const thread: StoreThread = this.spawn({ store, leaseTables: this.leaseTables.list(), originMs })
     this.thread = thread
-    if (this.isWatching) thread.watch('jobs', true)
+    if (this.listeners.size > 0) thread.watch('jobs', true)
+    if (this.finishListeners.isAwaited) thread.watch('finishes', true)
     if (this.jobListeners.isAwaited) thread.watch('jobHints', true)
     return thread
   }
 
   private spawn(data: ConstructorParameters<typeof StoreThread>[0]): StoreThread {
     const thread: StoreThread = new StoreThread(data, {
-      changed: (purpose) => {
-        if (purpose === 'jobHints') {
-          this.jobListeners.notify(null)
-          return
-        }
-        this.hint(null)
-        for (const listener of this.cancelListeners) listener()
-        this.finishListeners.notify(null)
-      },
+      changed: (purpose) => this.onOtherCommit(purpose),
       logPinned: (bytes) => this.warnOfLargeWal(bytes),
       ended: () => {
         if (this.thread === thread) this.thread = null
       },
     })
     return thread
+  }
+
+  private onOtherCommit(purpose: WatchPurpose): void {
+    if (purpose === 'jobs') {
+      this.hint(null)
+      for (const listener of this.cancelListeners) listener()
+    } else if (purpose === 'finishes') this.finishListeners.notify(null)
+    else this.jobListeners.notify(null)
   }
 
   private warnOfLargeWal(bytes: number): void {
@@ -149,8 +153,10 @@ export class SqliteBackend implements Backend {
 
   private hintAfter<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): void {
     if (this.listeners.size === 0) return
-    for (const queue of queuesToWake(type, request, reply)) this.hint(queue)
+    // These hints stay in the process, so a promotion can wake all of its workers.
+    for (const queue of type === 'job.promote' ? [null] : queuesToWake(type, request, reply)) this.hint(queue)
     for (const queue of this.limitedQueues.freedBy(type, request, reply)) this.hint(queue)
+    this.deferredWakes.afterCall(type, request, reply)
   }
 
   private hint(queue: string | null): void {
@@ -158,45 +164,29 @@ export class SqliteBackend implements Backend {
   }
 
   subscribe(_queues: readonly string[], listener: HintListener, onCancel?: CancelListener): HintSubscription {
-    this.updateListeners(() => this.listeners.add(listener))
+    if (this.listeners.size === 0) this.thread?.watch('jobs', true)
+    this.listeners.add(listener)
     if (onCancel !== undefined) this.cancelListeners.add(onCancel)
     const subscription = localSubscription(() => {
       if (onCancel !== undefined) this.cancelListeners.delete(onCancel)
-      this.updateListeners(() => this.listeners.delete(listener))
+      this.listeners.delete(listener)
+      if (this.listeners.size === 0) this.thread?.watch('jobs', false)
     })
-    return { ...subscription, receivesCancels: true }
+    return { ...subscription, receivesCancels: true, handOver: () => hintOthers(this.listeners, listener) }
   }
 
   /**
    * Listens for jobs that other connections finish. The client already knows about the jobs that it finishes itself.
    */
   onJobsFinished(queue: string, listener: () => void): () => void {
-    if (isJobHint(queue)) return this.onJobHint(queue, listener)
-    let remove = (): void => {}
-    this.updateListeners(() => {
-      remove = this.finishListeners.add(queue, listener)
-    })
-    return () => this.updateListeners(remove)
-  }
-
-  private onJobHint(hint: string, listener: () => void): () => void {
-    if (!this.jobListeners.isAwaited) this.thread?.watch('jobHints', true)
-    const remove = this.jobListeners.add(hint, listener)
+    const purpose = isJobHint(queue) ? 'jobHints' : 'finishes'
+    const listeners = purpose === 'jobHints' ? this.jobListeners : this.finishListeners
+    if (!listeners.isAwaited) this.thread?.watch(purpose, true)
+    const remove = listeners.add(queue, listener)
     return () => {
       remove()
-      if (!this.jobListeners.isAwaited) this.thread?.watch('jobHints', false)
+      if (!listeners.isAwaited) this.thread?.watch(purpose, false)
     }
-  }
-
-  private get isWatching(): boolean {
-    return this.listeners.size > 0 || this.finishListeners.isAwaited
-  }
-
-  /** Applies a change to the listeners. The thread polls the file only while there is at least one listener. */
-  private updateListeners(change: () => void): void {
-    const wasWatching = this.isWatching
-    change()
-    if (this.isWatching !== wasWatching) this.thread?.watch('jobs', this.isWatching)
   }
 
   keepLeases(terms: LeaseTerms): LeaseTracking | null {
@@ -215,6 +205,7 @@ export class SqliteBackend implements Backend {
   /** Finishes the calls in flight, checkpoints the WAL and stops the threads. */
   async close(): Promise<void> {
     this.isClosed = true
+    this.deferredWakes.flush()
     for (const connection of this.moveConnections.splice(0)) connection.close()
     // Close the reader first. The last connection deletes the WAL file, and a read-only connection cannot do that.
     await this.longReads?.close()

@@ -596,6 +596,14 @@ CREATE TABLE holdfast_named_limit (
 
 CREATE INDEX holdfast_named_limit_expiry ON holdfast_named_limit (namespace_id, expires_at);
 
+-- The waiting list of each row of `named_limit` (see shared/limit-entries.ts).
+CREATE TABLE holdfast_limit_waiter (
+  namespace_id INTEGER NOT NULL,
+  id TEXT NOT NULL,
+  entry TEXT NOT NULL,
+  PRIMARY KEY (namespace_id, id, entry)
+) STRICT, WITHOUT ROWID;
+
 -- The expiring locks that choose one worker for each periodic task.
 CREATE TABLE holdfast_task_lock (
   namespace_id INTEGER NOT NULL,

@@ -17,6 +17,7 @@ import { revive } from '../input/json.ts'
 import { warnAndWait } from '../output/notice.ts'
 import { lineLogger } from '../output/output.ts'
 import { showNumber } from '../output/text.ts'
+import { BULK_FLAGS, changeAll, isBulk } from './bulk-change.ts'
 
 const CANCEL_LINES = {
   cancelled: 'cancelled',
@@ -26,16 +27,23 @@ const CANCEL_LINES = {
 
 export const cancelCommand: Command = {
   name: 'cancel',
-  usage: 'cancel ID [--force]',
-  summary: 'cancel a job; --force does not wait for a running handler to stop',
+  usage: 'cancel ID [--force] | --all [--queue NAME] [--type TYPE] [--dry-run] …',
+  summary: 'cancel a job, or all jobs that match a filter',
   options: {
     force: { type: 'boolean', meaning: 'cancel a running job immediately, even if its handler does not stop' },
+    ...BULK_FLAGS,
   },
+  words: [0, 1],
   wordFlag: 'id',
   async run(context) {
     const force = context.flags.force === true
+    if (isBulk(context, cancelCommand)) {
+      if (force) throw new UsageError('--force applies to one job: remove it, or pass an ID instead of --all')
+      return changeAll(context, 'cancelMany')
+    }
     const result = await withJob(context, async (store, id) => ({ id, outcome: await store.cancel(id, { force }) }))
     context.output.result(result, CANCEL_LINES[result.outcome])
+    return 0
   },
 }
 
@@ -106,10 +114,13 @@ export const replayCommand: Command = {
 
 export const retryCommand: Command = {
   name: 'retry',
-  usage: 'retry ID',
+  usage: 'retry ID | --all [--queue NAME] [--type TYPE] [--dry-run] …',
   summary: 'make a scheduled or retrying job ready now, or end its sleep or wait',
+  options: BULK_FLAGS,
+  words: [0, 1],
   wordFlag: 'id',
   async run(context) {
+    if (isBulk(context, retryCommand)) return changeAll(context, 'retryNowMany')
     const { id, wait } = await withJob(context, async (store, jobId) => {
       const explanation = await store.explain(jobId)
       await store.retryNow(jobId)
@@ -118,6 +129,7 @@ export const retryCommand: Command = {
     const outcomeText = wait?.signal === null ? 'was cut short' : 'timed out without its signal'
     const line = wait === undefined ? 'ready now' : `ready now: '${wait.name}' ${outcomeText}`
     context.output.result({ id, ready: true, ...(wait && { ended: wait.name }) }, line)
+    return 0
   },
 }
 

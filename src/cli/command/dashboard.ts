@@ -143,7 +143,7 @@ const readCookie = (headers: Headers, name: string): string | null =>
     .find((entry) => entry.startsWith(`${name}=`))
     ?.slice(name.length + 1) ?? null
 
-const matchesKey = (rawValue: string | null, key: string): boolean =>
+export const matchesKey = (rawValue: string | null, key: string): boolean =>
   rawValue !== null &&
   Buffer.byteLength(rawValue) === key.length &&
   timingSafeEqual(Buffer.from(rawValue), Buffer.from(key))

@@ -3,10 +3,11 @@
  * check is `wrong`. A `note` is informational.
  */
 import { createRequire } from 'node:module'
+import { ADVICE } from '../../findings/finding.ts'
 import { connect, isHoldfastError } from '../../index.ts'
 import { MODULE_URL } from '../../worker-file.ts'
 import { type Command, storeUrl } from '../command.ts'
-import { type Check, note, ok, wrong } from '../doctor/check.ts'
+import { type Check, isUnfinished, note, ok, wrong } from '../doctor/check.ts'
 import { checkStore } from '../doctor/store.ts'
 import { describeError } from '../failure.ts'
 import type { Style } from '../output/output.ts'
@@ -52,10 +53,16 @@ export const doctorCommand: Command = {
         )
         if (advice !== null) output.line(' '.repeat(NAME_WIDTH + 6), '→ ', advice)
       }
-      output.line(isOk ? 'All checks passed.' : 'Some checks failed. See the advice above.')
+      output.line(isOk ? summarizeNotes(checks) : 'Some checks failed. See the advice above.')
     })
     return isOk ? 0 : 1
   },
+}
+
+function summarizeNotes(checks: readonly Check[]): string {
+  if (checks.some(isUnfinished)) return 'Some checks did not finish. See the notes above.'
+  const hasFindings = checks.some(({ name }) => Object.hasOwn(ADVICE, name))
+  return hasFindings ? 'No check failed, but some problems need attention. See the notes above.' : 'All checks passed.'
 }
 
 function checkNode(): Check {

@@ -1,8 +1,8 @@
-/** `holdfast enqueue TYPE JSON` enqueues one job. `-` reads the input from standard input. */
+/** `holdfast enqueue TYPE JSON` enqueues one job, and `holdfast enqueue TYPE --jsonl FILE` one for each line. */
 
 import { mayRun } from '../../core/worker-handlers.ts'
 import type { EnqueueOptions, Holdfast } from '../../index.ts'
-import { type Command, withStore } from '../command.ts'
+import { type Command, type CommandContext, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,
@@ -19,17 +19,23 @@ import {
 } from '../input/arguments.ts'
 import { findJob } from '../input/find-job.ts'
 import { warnOfCaseTypo } from '../input/find-queue.ts'
-import { inputFor, readJson, requireUtf8Arguments } from '../input/job-input.ts'
+import { inputFor, readJson, readJsonLines, requireUtf8Arguments } from '../input/job-input.ts'
 import { parseJson } from '../input/json.ts'
 import { didYouMean } from '../input/suggestions.ts'
+import { showNumber } from '../output/text.ts'
+import { enqueueLines, refuseSharedKey } from './enqueue-lines.ts'
 
 export const enqueueCommand: Command = {
   name: 'enqueue',
   usage:
     'enqueue TYPE JSON [--queue NAME | --topic NAME --key KEY] [--delay 30s] … (JSON - reads standard input, @FILE a file)',
-  summary: 'enqueue one job',
+  summary: 'enqueue one job, or with --jsonl one for each line of a file',
   options: {
     input: { type: 'string', meaning: 'the input as JSON, instead of the second argument' },
+    jsonl: {
+      type: 'string',
+      meaning: 'instead of JSON: a JSON Lines file with one input per line; - reads standard input',
+    },
     queue: { type: 'string', meaning: 'queue for the job; default `default`' },
     topic: { type: 'string', meaning: 'ordered topic to use instead of a queue; requires --key' },
     priority: { type: 'string', meaning: 'higher runs first; default 0' },
@@ -73,6 +79,9 @@ export const enqueueCommand: Command = {
     const [type = '', inputArgument] = words
     const inputFlag = textFlag(flags, 'input')
     const json = inputArgument ?? inputFlag
+    const file = textFlag(flags, 'jsonl')
+    if (file !== undefined && json !== undefined) throw new UsageError('pass either one input or --jsonl, not both')
+    if (file !== undefined) return enqueueFile(context, type, file)
     if (json === undefined) throw missingArgument(enqueueCommand)
     if (inputArgument !== undefined && inputFlag !== undefined)
       throw new UsageError('pass the input either as an argument or with --input, not both')
@@ -80,9 +89,7 @@ export const enqueueCommand: Command = {
     const rawValue = await readJson(context, json, 'JSON')
     const options = toOptions(flags)
     const enqueueJob = async (store: Holdfast) => {
-      await warnOfCaseTypo(context, store, options.queue)
-      const after = await Promise.all((listFlag(flags, 'after') ?? []).map((id) => findJob(store, id)))
-      const withParents = after.length === 0 ? options : { ...options, after }
+      const withParents = await resolveOptions(context, store, options)
       const job = await store.enqueue(type, await inputFor(context, store, type, rawValue), withParents)
       const warning = job.deduplicated
         ? null
@@ -95,6 +102,36 @@ export const enqueueCommand: Command = {
       output.line({ text: id, style: 'id' }, deduplicated ? `  ${duplicateText(options)}` : '')
     })
   },
+}
+
+async function enqueueFile(context: CommandContext, type: string, file: string): Promise<void> {
+  requireUtf8Arguments(context)
+  const options = toOptions(context.flags)
+  refuseSharedKey(options)
+  const lines = await readJsonLines(context, file)
+  const enqueueAll = async (store: Holdfast): Promise<readonly string[]> => {
+    const ids = await enqueueLines(context, store, {
+      type,
+      lines,
+      options: await resolveOptions(context, store, options),
+    })
+    const warning = await noWorkerWarning(store, type, options.topic ?? options.queue ?? 'default')
+    if (warning !== null && ids.length > 0) context.warn(warning)
+    return ids
+  }
+  const ids = await withStore(context, enqueueAll, { mayCreate: options.topic === undefined })
+  context.output.result({ enqueued: ids.length, ids }, `${showNumber(ids.length)} enqueued`)
+}
+
+/** Checks the queue's name, and adds the parents, whose IDs may be abbreviated. */
+async function resolveOptions(
+  context: CommandContext,
+  store: Holdfast,
+  options: EnqueueOptions,
+): Promise<EnqueueOptions> {
+  await warnOfCaseTypo(context, store, options.queue)
+  const after = await Promise.all((listFlag(context.flags, 'after') ?? []).map((id) => findJob(store, id)))
+  return after.length === 0 ? options : { ...options, after }
 }
 
 function duplicateText({ unique, debounce }: EnqueueOptions): string {

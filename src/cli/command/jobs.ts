@@ -1,6 +1,7 @@
 /** Commands that list jobs: `jobs`, and `dlq` for dead letters. */
 
-import type { JobPage, JobRecord, JobState, ListOptions } from '../../index.ts'
+import { type ListedJob, limitAdmin } from '../../client/limits/limit-admin.ts'
+import type { Holdfast, JobPage, JobRecord, JobState, ListOptions } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
 import {
   defined,
@@ -18,7 +19,7 @@ import type { Cell, Output } from '../output/output.ts'
 import { shorten, showNumber, showSpan } from '../output/text.ts'
 import { REPLAY_FLAGS, replayDeadLetters } from './bulk-replay.ts'
 
-const FILTER_FLAGS = {
+const CONDITION_FLAGS = {
   queue: { type: 'string', meaning: 'only jobs of this queue' },
   partition: { type: 'string', meaning: 'only jobs in this partition of the topic that --queue names' },
   type: { type: 'string', meaning: 'only jobs of this type' },
@@ -28,9 +29,18 @@ const FILTER_FLAGS = {
   meta: { type: 'string', multiple: true, meaning: 'only jobs whose metadata has this value: tenant=42' },
   since: { type: 'string', meaning: 'only jobs enqueued since this time: a timestamp, or 2h for two hours ago' },
   until: { type: 'string', meaning: 'only jobs enqueued before this time' },
+} as const
+const PAGE_FLAGS = {
   order: { type: 'string', meaning: 'which jobs come first: newest or oldest; default newest' },
   limit: { type: 'string', meaning: 'maximum number of jobs; default 100' },
   cursor: { type: 'string', meaning: 'cursor from the previous page' },
+} as const
+/** The flags of the commands that select jobs in any state. */
+export const SELECTION_FLAGS = {
+  state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
+  'waiting-for': { type: 'string', meaning: 'only jobs that wait for this: approval, signal, sub_job, …' },
+  label: { type: 'string', meaning: 'only jobs whose label contains this text' },
+  ...CONDITION_FLAGS,
 } as const
 const FILTER_USAGE =
   '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--sequence KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--order oldest] [--limit N] [--cursor CURSOR]'
@@ -42,56 +52,83 @@ export const jobsCommand: Command = {
   usage: `jobs [--state STATE[,STATE]] [--waiting-for KIND] [--label TEXT] ${FILTER_USAGE}`,
   summary: 'list jobs',
   options: {
-    state: { type: 'string', multiple: true, meaning: 'only jobs in these states: queued, running, dlq, …' },
-    'waiting-for': { type: 'string', meaning: 'only jobs that wait for this: approval, signal, sub_job, …' },
-    label: { type: 'string', meaning: 'only jobs whose label contains this text' },
-    ...FILTER_FLAGS,
+    ...SELECTION_FLAGS,
+    ...PAGE_FLAGS,
   },
   run: (context) => listJobs(context, statesFlag(context.flags, 'state')),
 }
 
 export const dlqCommand: Command = {
   name: 'dlq',
-  usage: `dlq ${FILTER_USAGE} [--replay [--resume] [--after-hook WHAT] [--new-keys] [--dry-run] [--over 10m] [--children]]`,
-  summary: 'list dead letters; --replay replays them',
+  usage: `dlq ${FILTER_USAGE} [--open] [--replayed] [--replay [--resume] [--after-hook WHAT] [--new-keys] [--dry-run] [--over 10m] [--children]]`,
+  summary: 'list dead letters, open ones first; --replay replays them',
   options: {
-    ...FILTER_FLAGS,
+    ...CONDITION_FLAGS,
+    ...PAGE_FLAGS,
+    open: { type: 'boolean', meaning: 'list only the dead letters that were not replayed' },
+    replayed: { type: 'boolean', meaning: 'list only the dead letters that were replayed' },
     replay: { type: 'boolean', meaning: 'replay all matching dead letters, except those that were already replayed' },
     ...REPLAY_FLAGS,
   },
   async run(context) {
-    if (context.flags.replay === true) return replayDeadLetters(context, parseFilter(context.flags))
+    const { open, replayed, replay, json } = context.flags
+    if ([open, replayed, replay].filter(Boolean).length > 1)
+      throw new UsageError('pass only one of --open, --replayed and --replay')
+    if (replay === true) return replayDeadLetters(context, parseFilter(context.flags))
     for (const name of Object.keys(REPLAY_FLAGS))
       if (context.flags[name] !== undefined) throw new UsageError(`--${name} requires --replay`)
-    await listJobs(context, ['dlq'])
+    await listJobs(context, ['dlq'], (store, options) => {
+      if (open || replayed) return store.list({ ...options, replayed: replayed === true })
+      // Programs that read the JSON rely on the enqueue order.
+      return json ? store.list(options) : listOpenFirst(store, options)
+    })
     return 0
   },
 }
 
-async function listJobs(context: CommandContext, state: readonly JobState[] | undefined): Promise<void> {
+async function listJobs(
+  context: CommandContext,
+  state: readonly JobState[] | undefined,
+  list = (store: Holdfast, options: ListOptions): Promise<JobPage> => store.list(options),
+): Promise<void> {
   const { flags } = context
   const filter = parseFilter(flags)
   const { queue } = filter
   const options: ListOptions = defined({
     ...filter,
     state,
-    waitingFor: textFlag(flags, 'waiting-for') as ListOptions['waitingFor'],
-    label: textFlag(flags, 'label'),
     within: PAGE_TIMEOUT,
     order: textFlag(flags, 'order') as ListOptions['order'],
     limit: numberFlag(flags, 'limit'),
     cursor: textFlag(flags, 'cursor'),
   })
   return withStore(context, async (store) => {
-    const page = await store.list(options)
+    const page = await list(store, options)
     if (page.jobs.length === 0 && page.cursor === null && queue !== undefined) await findQueue(context, store, queue)
-    showPage(context, page)
+    showPage(context, { ...page, jobs: await limitAdmin(store).withWaits(page.jobs) })
   })
 }
 
-const parseFilter = (flags: FlagValues): ListOptions =>
+const DEFAULT_LIMIT = 100
+const REPLAYED_CURSOR = 'replayed-'
+
+/** Lists the open dead letters, and then the replayed ones. The cursor says which of the two lists it continues. */
+async function listOpenFirst(store: Holdfast, options: ListOptions): Promise<JobPage> {
+  const { cursor, limit = DEFAULT_LIMIT } = options
+  const position = cursor?.startsWith(REPLAYED_CURSOR) ? cursor.slice(REPLAYED_CURSOR.length) : null
+  const open = position === null ? await store.list({ ...options, replayed: false }) : { jobs: [], cursor: null }
+  if (open.cursor !== null) return open
+  const room = limit - open.jobs.length
+  const page = await store.list({ ...options, replayed: true, cursor: position || null, limit: room || 1 })
+  if (room === 0) return { ...open, cursor: page.jobs.length === 0 && page.cursor === null ? null : REPLAYED_CURSOR }
+  return { ...page, jobs: [...open.jobs, ...page.jobs], cursor: page.cursor && REPLAYED_CURSOR + page.cursor }
+}
+
+export const parseFilter = (flags: FlagValues): ListOptions =>
   defined({
     queue: queueFlag(flags),
+    waitingFor: textFlag(flags, 'waiting-for') as ListOptions['waitingFor'],
+    label: textFlag(flags, 'label'),
     partition: numberFlag(flags, 'partition'),
     type: textFlag(flags, 'type'),
     key: textFlag(flags, 'key'),
@@ -134,15 +171,21 @@ export function showJobTable(output: Output, jobs: readonly JobRecord[]): void {
     )
 }
 
-function toRow(job: JobRecord): readonly Cell[] {
+function limitCell({ name, isPaused, estimatedStartAt }: NonNullable<ListedJob['limit']>): Cell {
+  const start = showSpan(Math.max(0, estimatedStartAt - Date.now()))
+  return { text: `scheduled (${isPaused ? 'paused ' : ''}limit ${name}, starts in about ${start})`, style: 'yellow' }
+}
+
+function toRow(job: ListedJob): readonly Cell[] {
   // Earlier failures of a completed job are shown by `job` and `explain`, not in the list.
   const failure = job.state === 'completed' ? null : job.lastFailure
   const reason = job.dlqCode ?? failure?.code ?? ''
   const message = failure?.message ?? ''
+  const state: Cell = job.replayed ? { text: 'dlq (replayed)', style: 'dim' } : stateCell(job.state)
   return [
     { text: job.id, style: 'id' },
     shorten(job.entity === undefined ? job.type : `${job.type} (${job.entity.message})`, 40),
-    stateCell(job.state),
+    job.limit === undefined ? state : limitCell(job.limit),
     `${job.attempts}/${job.maxAttempts}`,
     showSpan(Math.max(0, Date.now() - job.createdAt)),
     shorten(message === '' ? reason : `${reason}: ${message}`, 60),

@@ -4,9 +4,9 @@
  * handlers cannot be stopped, the command exits with a non-zero code so that a supervisor restarts it.
  */
 
-import type { Duration, Handler, Holdfast, Worker, WorkerOptions } from '../../index.ts'
+import type { Duration, Handler, Holdfast, RunLimits, Worker, WorkerOptions } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
-import { defined, durationFlag, listFlag, numberFlag } from '../input/arguments.ts'
+import { defined, durationFlag, listFlag, numberFlag, UsageError } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
 import { RESOURCE_SEPARATOR, resourceFlag } from '../input/resource-flag.ts'
 import { invalidModule, loadModule } from '../input/user-module.ts'
@@ -17,7 +17,7 @@ export const workCommand: Command = {
   name: 'work',
   runsHandlers: true,
   usage:
-    'work MODULE [--queues A,B] [--concurrency N] [--resource NAME=VALUE] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--metrics-port N] [--metrics-host HOST]',
+    'work MODULE [--queues A,B] [--concurrency N] [--resource NAME=VALUE] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--time-limit 5m] [--max-jobs N] [--wait-for-due 1m] [--metrics-port N] [--metrics-host HOST]',
   summary: 'start a worker with the handlers that a module exports by default',
   options: {
     queues: {
@@ -38,9 +38,15 @@ export const workCommand: Command = {
     },
     'stop-deadline': {
       type: 'string',
-      meaning: 'how long running jobs can continue after SIGINT or SIGTERM; default 20s',
+      meaning: 'how long running jobs can continue after SIGINT, SIGTERM or --time-limit; default 20s',
     },
     'until-empty': { type: 'boolean', meaning: 'exit when no more jobs are ready' },
+    'time-limit': { type: 'string', meaning: 'shut down gracefully after this time; implies --until-empty' },
+    'max-jobs': { type: 'string', meaning: 'start at most this many jobs; implies --until-empty' },
+    'wait-for-due': {
+      type: 'string',
+      meaning: 'wait for retries and delays that end within this time; implies --until-empty',
+    },
     'metrics-port': { type: 'string', meaning: 'serve Prometheus metrics on this port' },
     'metrics-host': {
       type: 'string',
@@ -53,9 +59,15 @@ export const workCommand: Command = {
     // Parse the deadline now, so that an invalid value fails at startup and not at shutdown.
     const deadline = durationFlag(flags, 'stop-deadline') ?? STOP_DEADLINE
     const address = metricsAddress(flags)
+    const limits = defined({
+      signal: abortAfter(durationFlag(flags, 'time-limit')),
+      maxJobs: numberFlag(flags, 'max-jobs'),
+      waitForDue: durationFlag(flags, 'wait-for-due'),
+    })
     const exported = await loadHandlers(context.words[0] ?? '')
     const options: ModuleOptions = {
       ...exported,
+      ...limits,
       ...defined({
         queues: listFlag(flags, 'queues'),
         concurrency: numberFlag(flags, 'concurrency'),
@@ -63,7 +75,7 @@ export const workCommand: Command = {
         lease: durationFlag(flags, 'lease'),
       }),
     }
-    const work = flags['until-empty'] === true ? workUntilEmpty : workUntilStopped
+    const work = flags['until-empty'] === true || Object.keys(limits).length > 0 ? workUntilEmpty : workUntilStopped
     // Assume that a thread may block the exit until the worker reports otherwise. This also covers errors.
     let mayBlockExit = Array.isArray(options.handlers) && options.handlers.some(isThread)
     try {
@@ -97,16 +109,28 @@ interface WorkResult {
 /** This deadline, the grace period, the final acks and 5 s of `teardown` fit into the 30 s that orchestrators allow. */
 const STOP_DEADLINE: Duration = '20s'
 
+/** A longer timer would overflow, and fire at once. */
+const TIME_LIMIT_MAX_MS = 24 * 86_400_000
+
+function abortAfter(limitMs: number | undefined): AbortSignal | undefined {
+  if (limitMs === undefined) return undefined
+  if (limitMs > TIME_LIMIT_MAX_MS) throw new UsageError('--time-limit: expected at most 24d; omit it for no limit')
+  return AbortSignal.timeout(Math.ceil(limitMs))
+}
+
 async function workUntilEmpty({ context, store, options, deadline, signals }: WorkInput): Promise<WorkResult> {
-  const running = store.runUntilEmpty(options)
+  const running = store.runUntilEmpty({ ...options, stopDeadline: deadline })
   // `runUntilEmpty` rejects if the store is closed while it runs. After a signal, that is not a failure.
   running.catch(() => undefined)
   const runCount = await Promise.race([running, signals.first.then(() => null)])
   if (runCount === null) await store.close({ deadline })
+  const isOutOfTime = options.signal?.aborted === true
   if (runCount === 0)
     for (const queue of listFlag(context.flags, 'queues') ?? []) await findQueue(context, store, queue)
-  const line = runCount === null ? 'stopped' : `${runCount} ${runCount === 1 ? 'run' : 'runs'}; no more jobs are ready`
-  context.output.result({ taken: runCount, stopped: runCount === null }, line)
+  const limit = isOutOfTime ? '--time-limit' : runCount === options.maxJobs ? '--max-jobs' : null
+  const reason = limit === null ? 'no more jobs are ready' : `reached ${limit}`
+  const line = runCount === null ? 'stopped' : `${runCount} ${runCount === 1 ? 'run' : 'runs'}; ${reason}`
+  context.output.result({ taken: runCount, stopped: runCount === null || isOutOfTime }, line)
   return { code: 0, mayBlockExit: options.handlers.some(isThread) }
 }
 
@@ -159,7 +183,7 @@ async function workUntilStopped({ context, store, options, deadline, signals }: 
 }
 
 /** The context belongs to the user. The CLI passes it through unchanged. */
-type ModuleOptions = WorkerOptions<unknown>
+type ModuleOptions = WorkerOptions<unknown> & RunLimits
 
 /** Loads the handlers from a module's default export, in any of the forms that compilers produce. */
 async function loadHandlers(path: string): Promise<ModuleOptions> {

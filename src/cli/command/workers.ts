@@ -21,6 +21,10 @@ function showWorkers(output: Output, workers: readonly WorkerInfo[]): void {
     [...headers, ...extras.map(([header]) => header)],
     workers.map((worker) => [...toRow(worker), ...extras.map(([, cellOf]) => cellOf(worker) ?? '-')]),
   )
+  const problems = workers.flatMap(({ id, problems = [] }) =>
+    problems.map(({ text, error }) => [id, text, error?.message ?? '-']),
+  )
+  showDetails(output, ['WORKER', 'PROBLEM', 'ERROR'], problems)
   const pools = workers.flatMap(({ id, pools = [] }) => pools.map((pool) => [id, ...toPoolRow(pool)]))
   showDetails(output, ['WORKER', 'POOL', 'KIND', 'RUNNING', 'SIZE', 'LIMIT', 'MEMORY'], pools)
   const handlers = workers.flatMap(({ id, limitedHandlers = [] }) =>
@@ -92,8 +96,10 @@ function toRow(worker: WorkerInfo): readonly Cell[] {
   ]
 }
 
-function statusCell({ isAlive, isStopping }: WorkerInfo): Cell {
+function statusCell({ isAlive, isStopping, isPaused, problems }: WorkerInfo): Cell {
   if (!isAlive) return { text: 'silent', style: 'red' }
+  if (isPaused) return { text: 'paused', style: 'yellow' }
+  if (problems !== undefined && !isStopping) return { text: 'degraded', style: 'yellow' }
   return isStopping ? { text: 'stopping', style: 'yellow' } : { text: 'live', style: 'green' }
 }
 

@@ -1,4 +1,6 @@
 /** The result of one `doctor` check, with advice on how to fix a problem. */
+
+import { ADVICE } from '../../findings/finding.ts'
 import { describeError } from '../failure.ts'
 
 export interface Check {
@@ -23,3 +25,15 @@ export async function runCheck(name: string, check: () => Promise<Check>): Promi
     return wrong(name, describeError(error).line, 'fix the store error shown above')
   }
 }
+
+const UNCHECKED = 'store_unchecked'
+export const NOT_MEASURED = 'not measured'
+
+export const isUnfinished = ({ name, found }: Check): boolean => name === UNCHECKED || found.startsWith(NOT_MEASURED)
+
+/** Returns the handler for the failure of a check that could only have given notes. */
+export const unchecked =
+  (what: string) =>
+  (error: unknown): readonly Check[] => [
+    note(UNCHECKED, `could not check ${what}: ${describeError(error).line}`, ADVICE.store_unchecked),
+  ]

@@ -1,7 +1,8 @@
 /** Recommends a blob store if large inputs and outputs take up the memory of Redis. */
 
+import type { FullHealth } from '../../client/full-health.ts'
 import { countLargeJobs } from '../../client/jobs/large-jobs.ts'
-import type { Health, Holdfast } from '../../index.ts'
+import type { Holdfast } from '../../index.ts'
 import { type Check, note } from './check.ts'
 
 const SAMPLE_JOBS = 50
@@ -9,7 +10,7 @@ const LARGE_KIB = 256
 /** Fewer large jobs are reported only if Redis is short of memory. */
 const LARGE_JOBS_MIN = 5
 
-export async function checkLargeValues(store: Holdfast, health: Health): Promise<readonly Check[]> {
+export async function checkLargeValues(store: Holdfast, health: FullHealth): Promise<readonly Check[]> {
   if (health.store.name !== 'redis') return []
   const sample = (await store.list({ limit: SAMPLE_JOBS })).jobs.map(({ id }) => id)
   const count = await countLargeJobs(store, sample, LARGE_KIB * 1024)

@@ -1,15 +1,16 @@
 /** Shows the memory of each queue on Redis, and reports the keys that are too large to move. */
 
+import type { FullHealth } from '../../client/full-health.ts'
 import {
   type MemoryReport,
   type QueueMemory,
   readHiddenMemory,
   readMemoryReports,
 } from '../../client/memory-reports.ts'
-import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
+import { type Holdfast, isHoldfastError } from '../../index.ts'
 import { describeError } from '../failure.ts'
 import { showBytes, showNumber } from '../output/text.ts'
-import { type Check, note, ok } from './check.ts'
+import { type Check, NOT_MEASURED, note, ok, unchecked } from './check.ts'
 import { PROBE_QUEUE } from './work.ts'
 
 const QUEUES_SHOWN = 50
@@ -20,14 +21,13 @@ const HIDDEN_ADVICE = {
 const LARGE_KEY_ADVICE =
   'do not reshard until the key is smaller: drain the backlog, or archive or purge finished jobs (docs/operations/redis.md#large-keys)'
 
-export async function checkMemory(store: Holdfast, health: Health): Promise<readonly Check[]> {
+export async function checkMemory(store: Holdfast, health: FullHealth): Promise<readonly Check[]> {
   if (health.store.name !== 'redis') return []
-  return [...(await checkLimit(store)), ...(await checkQueues(store))]
+  return [...(await checkLimit(store).catch(unchecked('the memory limit'))), ...(await checkQueues(store))]
 }
 
 async function checkLimit(store: Holdfast): Promise<readonly Check[]> {
-  // The other checks report a store that cannot be read.
-  const hidden = await readHiddenMemory(store).catch(() => undefined)
+  const hidden = await readHiddenMemory(store)
   if (hidden === undefined) return []
   const found = 'unknown: the server does not report it, so old jobs are deleted only after it refuses a write'
   return [note(`memory ${hidden}`, found, HIDDEN_ADVICE[hidden])]
@@ -39,9 +39,11 @@ async function checkQueues(store: Holdfast): Promise<readonly Check[]> {
     reports = await readMemoryReports(store)
   } catch (error) {
     if (isHoldfastError(error) && error.code === 'STORE_TIMEOUT')
-      return [note('memory', `not measured: ${describeError(error).line}`, 'run doctor closer to the store')]
-    // The commands are optional, and some hosts lack them. The other checks report a store that cannot be read.
-    return [ok('memory', `not measured, which needs MEMORY USAGE and HSTRLEN: ${describeError(error).line}`)]
+      return [note('memory', `${NOT_MEASURED}: ${describeError(error).line}`, 'run doctor closer to the store')]
+    if (isHoldfastError(error) && error.code === 'STORE_UNAVAILABLE') return unchecked('the memory')(error)
+    // The commands are optional, and some hosts lack them.
+    const found = `${NOT_MEASURED}, which needs MEMORY USAGE and HSTRLEN: ${describeError(error).line}`
+    return [note('memory', found, 'grant the Redis user +memory|usage and +hstrlen, if your host offers them')]
   }
   const queues = reports
     .flatMap((report) => report.queues)

@@ -3,14 +3,14 @@
  * again.
  */
 
-import { readFullHealth } from '../../client/full-health.ts'
-import { type Health, type Holdfast, isHoldfastError } from '../../index.ts'
+import { type FullHealth, readAllWorkers, readFullHealth } from '../../client/full-health.ts'
+import { type Holdfast, isHoldfastError } from '../../index.ts'
 import { type CommandContext, OpenError, openStore, requireExistingFile } from '../command.ts'
 import { describeError } from '../failure.ts'
 import { loadOption } from '../input/user-module.ts'
 import { maskStoreUrl, showBytes, showSpan } from '../output/text.ts'
 import { checkBlobs } from './blobs.ts'
-import { type Check, note, ok, runCheck, wrong } from './check.ts'
+import { type Check, note, ok, runCheck, unchecked, wrong } from './check.ts'
 import { checkFindings } from './findings.ts'
 import { checkLargeValues } from './large-values.ts'
 import { checkMemory } from './memory.ts'
@@ -30,15 +30,15 @@ export async function checkStore(context: CommandContext, url: string): Promise<
     const health = await readFullHealth(store)
     const now = Date.now() + (health.store.clockAheadMs ?? 0)
     const blobs = await loadOption(context, 'blobs')
+    const workers = readAllWorkers(store)
     const workloadChecks = await Promise.all([
       runCheck('writable', () => checkWritable(store)),
       blobs === undefined ? [] : checkBlobs(blobs),
-      ...checkWork(store, now),
-      checkFindings(store, health.warnings, now),
+      ...checkWork(store, workers, now),
+      checkFindings(store, workers, health.warnings, now),
       checkMemory(store, health),
-      // The other checks report a store that cannot be read.
-      checkLargeValues(store, health).catch(() => []),
-      checkRetention(store).catch(() => []),
+      checkLargeValues(store, health).catch(unchecked('for large values')),
+      checkRetention(store).catch(unchecked('the retention')),
     ])
     return [
       checkHealth(health),
@@ -65,12 +65,12 @@ function openAdvice(url: string, cause: unknown): string {
   return 'start the server, or check the host, port and TLS settings in the URL'
 }
 
-function checkHealth({ store }: Health): Check {
+function checkHealth({ store }: FullHealth): Check {
   if (store.ok) return ok('store opens', `${store.name}, responds in ${showSpan(store.latencyMs ?? 0)}`)
   return wrong('store opens', store.error ?? 'no response', 'fix the store error shown above')
 }
 
-function checkClockSkew({ store: { clockAheadMs, latencyMs }, warnings }: Health): readonly Check[] {
+function checkClockSkew({ store: { clockAheadMs, latencyMs }, warnings }: FullHealth): readonly Check[] {
   if (clockAheadMs === null) return []
   const skewMs = Math.abs(clockAheadMs)
   const found =
@@ -113,7 +113,7 @@ function checkDetails({
   missingNotificationRights: ___,
   missingBlobRights: ____,
   ...details
-}: Health['store']['details']): readonly Check[] {
+}: FullHealth['store']['details']): readonly Check[] {
   return Object.entries(details).map(([name, value]) => {
     const text = /bytes$/i.test(name) && typeof value === 'number' ? showBytes(value) : maskStoreUrl(String(value))
     const lowerCase = text.toLowerCase()
@@ -123,6 +123,8 @@ function checkDetails({
       return wrong(name, text, 'commits would not survive a power cut; synchronous must be FULL')
     if (/integrity|quickCheck/i.test(name) && lowerCase !== 'ok' && lowerCase !== 'true')
       return wrong(name, text, 'the file is damaged: stop all writers, then restore a backup')
+    if (name === 'replayIndex')
+      return note(name, text, 'replayed dead letters are counted as open: run holdfast migrate as the owner')
     if (name === 'archiveKey' && lowerCase !== 'complete')
       return note(
         name,
@@ -161,7 +163,7 @@ const OPTIONAL_RIGHTS = [
 ] as const
 
 /** Checks the store user's permissions. Each check gives the command that grants the missing ones. */
-function checkRights({ store: { details } }: Health, url: string, hasBlobs: boolean): readonly Check[] {
+function checkRights({ store: { details } }: FullHealth, url: string, hasBlobs: boolean): readonly Check[] {
   const { missingRights } = details
   if (typeof missingRights !== 'string') return []
   const required =

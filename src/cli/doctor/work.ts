@@ -2,9 +2,10 @@
  * The `doctor` checks of the workload: workers, queues and schedules without a worker, expired leases and dead letters.
  */
 
-import { GRACE_MS, isOverdue, workersServing } from '../../findings/rules.ts'
+import type { Workers } from '../../client/full-health.ts'
+import { describeLoading, GRACE_MS, isOverdue, LOADING_ADVICE, serves, workersServing } from '../../findings/rules.ts'
 import { expiredLeaseLevel } from '../../findings/store.ts'
-import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION, type WorkerInfo } from '../../index.ts'
+import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION } from '../../index.ts'
 import { showNumber, showSpan } from '../output/text.ts'
 import { type Check, note, ok, runCheck, wrong } from './check.ts'
 
@@ -19,8 +20,7 @@ const QUEUES_CHECK = 'lanes'
 export const PROBE_QUEUE = 'holdfast.doctor'
 
 /** Runs the checks concurrently, so that an unresponsive store costs only one timeout. `now` is the store's time. */
-export function checkWork(store: Holdfast, now: number): readonly Promise<Check>[] {
-  const workers = store.workers()
+export function checkWork(store: Holdfast, workers: Promise<Workers>, now: number): readonly Promise<Check>[] {
   return [
     runCheck('workers', async () => checkWorkers(await workers)),
     runCheck('versions', async () => checkVersions(await workers)),
@@ -32,15 +32,19 @@ export function checkWork(store: Holdfast, now: number): readonly Promise<Check>
   ]
 }
 
-function checkWorkers(workers: readonly WorkerInfo[]): Check {
+function checkWorkers(workers: Workers): Check {
   const unresponsive = workers.filter(({ isAlive }) => !isAlive)
-  const found = `${showNumber(workers.length - unresponsive.length)} live`
-  if (unresponsive.length === 0) return ok('workers', found)
+  const loading = workers.filter(({ isLoading }) => isLoading).map(({ id }) => id)
+  const live = `${showNumber(workers.length - unresponsive.length - loading.length)} live`
+  const found =
+    loading.length === 0 ? live : `${live}, ${showNumber(loading.length)} still loading (${nameList(loading)})`
+  if (unresponsive.length === 0)
+    return loading.length === 0 ? ok('workers', found) : note('workers', found, LOADING_ADVICE)
   const text = `${found}, ${showNumber(unresponsive.length)} without a recent heartbeat: ${nameList(unresponsive.map(({ id }) => id))}`
   return note('workers', text, 'these workers crashed, hang or cannot reach the store: check their processes and hosts')
 }
 
-function checkVersions(workers: readonly WorkerInfo[]): Check {
+function checkVersions(workers: Workers): Check {
   const otherVersions = new Set(
     workers.filter(({ isAlive, version }) => isAlive && version !== VERSION).map((worker) => worker.version),
   )
@@ -50,7 +54,7 @@ function checkVersions(workers: readonly WorkerInfo[]): Check {
 }
 
 /** A paused queue is waiting on purpose, so it only gets a note. */
-function checkQueues(allQueues: readonly QueueStats[], workers: readonly WorkerInfo[]): Check {
+function checkQueues(allQueues: readonly QueueStats[], workers: Workers): Check {
   const queues = allQueues
     .filter(({ queue }) => queue !== PROBE_QUEUE)
     .map((stats) => ({
@@ -64,10 +68,11 @@ function checkQueues(allQueues: readonly QueueStats[], workers: readonly WorkerI
     const text = `no live worker for ${nameList(unserved.map(({ queue, ready }) => `${queue} (${showNumber(ready)} ready)`))}`
     const oldestMs = Math.max(...unserved.map(({ oldestReadyMs }) => oldestReadyMs ?? 0))
     const report = oldestMs > GRACE_MS ? wrong : note
+    const loading = workers.find((worker) => worker.isLoading && unserved.every(({ queue }) => serves(queue)(worker)))
     return report(
       QUEUES_CHECK,
-      `${text}; the oldest job has waited ${showSpan(oldestMs)}`,
-      'start workers for these queues',
+      `${text}; the oldest job has waited ${showSpan(oldestMs)}${loading ? `; ${describeLoading(loading)}` : ''}`,
+      loading ? LOADING_ADVICE : 'start workers for these queues',
     )
   }
   if (paused.length === 0) return ok(QUEUES_CHECK, `${showNumber(queues.length)}, none waiting for a worker`)
@@ -76,9 +81,9 @@ function checkQueues(allQueues: readonly QueueStats[], workers: readonly WorkerI
 }
 
 /** Any live worker fires schedules. If there is one, an overdue tick may just be waiting for the previous run. */
-function checkSchedules(schedules: readonly ScheduleInfo[], workers: readonly WorkerInfo[], now: number): Check {
+function checkSchedules(schedules: readonly ScheduleInfo[], workers: Workers, now: number): Check {
   const overdue = schedules.filter(({ nextAt }) => nextAt !== null && nextAt < now)
-  if (overdue.length === 0 || workers.some(({ isAlive }) => isAlive))
+  if (overdue.length === 0 || workers.some(({ isAlive, isLoading }) => isAlive && !isLoading))
     return ok('schedules', `${showNumber(schedules.length)}, none waiting for a worker`)
   const longestMs = Math.max(...overdue.map(({ nextAt }) => now - (nextAt ?? now)))
   const report = overdue.some((schedule) => isOverdue(schedule, now)) ? wrong : note
@@ -122,10 +127,12 @@ async function checkNewest(store: Holdfast, now: number): Promise<Check> {
 }
 
 async function checkDeadLetters(store: Holdfast): Promise<Check> {
-  const { counts } = await store.stats()
+  const { counts, replayed = 0 } = await store.stats()
   if (counts.dlq === 0) return ok('dead letters', 'none')
-  const advice = 'list them with holdfast dlq, fix the cause, then run holdfast replay ID'
-  return note('dead letters', showNumber(counts.dlq), advice)
+  const open = counts.dlq - replayed
+  const repair = 'list them with holdfast dlq, fix the cause, then run holdfast replay ID'
+  const advice = replayed === 0 ? repair : `${showNumber(open)} open: ${repair}`
+  return note('dead letters', showNumber(counts.dlq), open === 0 ? 'all were replayed' : advice)
 }
 
 function nameList(all: readonly string[]): string {

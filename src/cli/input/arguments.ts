@@ -201,6 +201,8 @@ const DURATION_FLAGS = [
   'debounce-wait',
   'debounce-max-wait',
   'stop-deadline',
+  'time-limit',
+  'wait-for-due',
 ]
 const RATE_FLAGS = ['rate', 'rate-per-key', 'enqueue-rate']
 /** Captures the period of a rate, such as `1m` in `100/1m/20`. */

@@ -35,6 +35,37 @@ export async function readJson({ warn }: CommandContext, argument: string, subje
   }
 }
 
+export interface JsonLine {
+  /** The file and the line number, for messages. */
+  readonly location: string
+  readonly value: unknown
+}
+
+/** Parses a whole JSON Lines file, or standard input for `-`. Blank lines are skipped. */
+export async function readJsonLines({ warn }: CommandContext, argument: string): Promise<readonly JsonLine[]> {
+  const subject = argument === '-' ? 'standard input' : argument.replace(/^@/, '')
+  const text = await (argument === '-' ? readStandardInput() : readTextFile(subject))
+  let bigInteger: string | undefined
+  const lines = text.split(/\r*\n|\r/).flatMap((line, index) => {
+    if (line.trim() === '') return []
+    const location = `${subject}, line ${index + 1}`
+    if (/^\s*[[{]\s*$/.test(line))
+      throw new UsageError(`${location}: expected a whole JSON value on each line; convert the file with jq -c`)
+    const value = parseJson(line, location, (digits) => {
+      bigInteger ??= `${location}: ${digits}`
+    })
+    return { location, value }
+  })
+  // An exported array would silently become one job.
+  if (lines.length === 1 && Array.isArray(lines[0]?.value))
+    throw new UsageError(
+      `${subject}: the only line is an array; for a job per item, convert it with jq -c '.[]', or for one job, pass it without --jsonl`,
+    )
+  if (bigInteger !== undefined)
+    warn(`${bigInteger} is stored as a bigint, like every integer that a number cannot hold`)
+  return lines
+}
+
 /** The fields of `job ID --json` that are needed here. */
 interface PrintedJob {
   readonly id: string

@@ -1,4 +1,4 @@
-/** `replayMany()` and `cancelMany()`. They run in the calling process, and can be interrupted and repeated. */
+/** The calls that change many jobs. They run in the calling process, and can be interrupted and repeated. */
 
 import { storeTime } from '../../actors/kernel/store-reads.ts'
 import { invalidArgument } from '../../core/errors.ts'
@@ -19,7 +19,7 @@ import {
 } from '../../definitions/bulk.ts'
 import type { BulkCheckpoint, BulkTask } from '../../definitions/bulk-task.ts'
 import type { Engine } from '../../worker/engine.ts'
-import { FILTER_OPTIONS, parseStates } from '../jobs/job-list.ts'
+import { checkFilterFields, parseStates } from '../jobs/job-list.ts'
 import type { ReplayOnceContext } from '../jobs/replay-once.ts'
 import { BulkRun } from './bulk-run.ts'
 
@@ -36,11 +36,15 @@ export interface BulkClient {
    * and the timers of entities match only if the filter names their `type`.
    */
   cancelMany(filter: BulkFilter, options?: BulkOptions): Promise<BulkResult>
+  /**
+   * Makes the delayed and retrying jobs that match the filter ready now. Unlike `retryNow()`, it ends no sleep, snooze
+   * or wait, and fires no timer or delayed message of an entity or machine. Those jobs count as `skipped`.
+   */
+  retryNowMany(filter: BulkFilter, options?: BulkOptions): Promise<BulkResult>
 }
 
-const FILTER_FIELDS = new Set([...FILTER_OPTIONS, 'lane'])
-const CANCEL_OPTIONS = new Set(['dryRun', 'onProgress', 'signal'])
-const REPLAY_OPTIONS = new Set([...CANCEL_OPTIONS, 'resume', 'afterHook', 'reuseKeys', 'over', 'children'])
+const BULK_OPTIONS = new Set(['dryRun', 'onProgress', 'signal'])
+const REPLAY_OPTIONS = new Set([...BULK_OPTIONS, 'resume', 'afterHook', 'reuseKeys', 'over', 'children'])
 
 type Request = Omit<BulkTask, 'states' | 'isSelected' | 'asOf' | 'askedAt'>
 
@@ -78,8 +82,12 @@ export function bulkCalls(client: ClientMethods, context: ReplayOnceContext & Pi
       return run({ action: 'replay', filter, resume, afterHook, reuseKeys, overMs, children }, options)
     },
     cancelMany: async (filter, options = {}) => {
-      refuseUnknown(options, CANCEL_OPTIONS, 'options')
+      refuseUnknown(options, BULK_OPTIONS, 'options')
       return run({ action: 'cancel', filter }, options)
+    },
+    retryNowMany: async (filter, options = {}) => {
+      refuseUnknown(options, BULK_OPTIONS, 'options')
+      return run({ action: 'retry', filter, keepsWaits: true }, options)
     },
   }
 }
@@ -92,10 +100,7 @@ const isFollowUp = ({ hookOf, entity }: JobRecord): boolean =>
 
 /** Checks the fields of the filter, and returns the states that it selects. `list()` validates the other values. */
 function parseFilterStates({ action, filter }: Request): readonly JobState[] {
-  // An empty array of ids, or a promise that was not awaited, has no conditions and would match every job.
-  if (Object.prototype.toString.call(filter) !== '[object Object]')
-    throw invalidArgument('filter', `expected an object such as { queue: 'mail' }; got ${show(filter)}`)
-  refuseUnknown(filter, FILTER_FIELDS, 'filter')
+  checkFilterFields(filter)
   // A list ignores such a condition. Here that would change more jobs than the caller has asked for.
   for (const [name, value] of Object.entries(filter))
     if (value === undefined) throw invalidArgument(`filter.${name}`, 'is undefined; omit it to match every job')

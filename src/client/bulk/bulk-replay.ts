@@ -14,6 +14,7 @@ import { enqueueReplays, planReplay, type ReplayOnceContext } from '../jobs/repl
 import { stepsOfReplay } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat } from '../steps/replay-warnings.ts'
 import { Callers } from './callers.ts'
+import { EarlierReplays } from './earlier-replays.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
 import { countRepeatedSteps } from './repeated-steps.ts'
 
@@ -31,6 +32,7 @@ export class BulkReplay {
   /** Counted only in a dry run. */
   repeatedSteps = 0
   readonly #options: ReplayOptions
+  readonly #earlier: EarlierReplays
 
   constructor(
     private readonly task: BulkTask,
@@ -38,6 +40,7 @@ export class BulkReplay {
     private readonly client: ClientMethods,
     private readonly context: ReplayOnceContext,
   ) {
+    this.#earlier = new EarlierReplays(context)
     const { resume, afterHook = 'reject', reuseKeys = true } = task
     this.#options = { ...(resume !== undefined && { resume }), ...(resume === true && { afterHook, reuseKeys }) }
   }
@@ -73,6 +76,10 @@ export class BulkReplay {
       context.backend.ask('job.get', { ids: sources.map(({ job }) => sharedReplayId(job)), ...WITHOUT_VALUES }),
       Promise.all(sources.map(({ job }) => callers.cover(job))),
     ])
+    const open = sources.flatMap(({ job }, index) =>
+      job.state === 'dlq' && replays[index]?.length === 0 ? { job, replay: sharedReplays[index]?.id } : [],
+    )
+    if (!task.dryRun) await this.#earlier.record(open)
     const outcomes: Outcome[] = []
     const remaining: Source[] = []
     for (const [index, source] of sources.entries()) {

@@ -4,8 +4,12 @@
  *
  * A replay joins the end of its sequence. Jobs in a sequence are therefore replayed in a second pass, oldest first.
  */
+
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { isHoldfastError } from '../../core/errors.ts'
-import type { JobId, JobRecord } from '../../core/job.ts'
+import { EVENTS_QUEUE } from '../../core/event-names.ts'
+import type { JobRecord } from '../../core/job.ts'
+import { sharedReplayId } from '../../core/replay-id.ts'
 import { parseInstant } from '../../core/time/instant.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
@@ -26,6 +30,10 @@ interface Batch {
   readonly cursor: string | null
 }
 
+/** A job that has run has chosen its own delay. The delayed jobs of entities and events keep time for them. */
+const isWaitOrTimer = ({ state, leaseEpoch, entity, queue }: JobRecord): boolean =>
+  state === 'scheduled' && (leaseEpoch !== null || entity !== undefined || queue === EVENTS_QUEUE)
+
 export class BulkRun implements BulkRunner {
   constructor(
     private readonly task: BulkTask,
@@ -33,7 +41,7 @@ export class BulkRun implements BulkRunner {
     private readonly context: ReplayOnceContext,
   ) {}
 
-  async #nextBatch(cursor: string | null, isOldestFirst = false): Promise<Batch> {
+  async #nextBatch(cursor: string | null, isOldestFirst = false, isContinued = false): Promise<Batch> {
     const { filter, states, ids, asOf, isSelected } = this.task
     // Only the store's list has the enqueue order, even for jobs that were selected by id.
     if (ids !== undefined && !isOldestFirst) {
@@ -44,9 +52,13 @@ export class BulkRun implements BulkRunner {
       return { jobs: selected, cursor: to < ids.length ? String(to) : null }
     }
     if (states.length === 0) return { jobs: [], cursor: null }
+    // An interrupted attempt has replayed jobs since its checkpoint. They still need counting, and maybe their children.
+    const addsOwnReplays =
+      isContinued && this.task.action === 'replay' && filter.replayed === false && states.includes('dlq')
     const page = await this.client.list({
       ...filter,
       state: states,
+      ...(addsOwnReplays && { state: 'dlq', replayed: undefined }),
       cursor,
       limit: BATCH_SIZE,
       within: BATCH_MS,
@@ -55,7 +67,19 @@ export class BulkRun implements BulkRunner {
         until: Math.min(filter.until === undefined ? Infinity : parseInstant(filter.until, 'until'), asOf + 1),
       }),
     })
-    return { jobs: page.jobs.filter(isSelected), cursor: page.cursor }
+    const jobs = addsOwnReplays ? await this.#openAtStart(page.jobs) : page.jobs
+    return { jobs: jobs.filter(isSelected), cursor: page.cursor }
+  }
+
+  /** Returns the dead letters that were open when the task began, as they were then. */
+  async #openAtStart(jobs: readonly JobRecord[]): Promise<readonly JobRecord[]> {
+    const { jobs: replays } = await this.context.backend.ask('job.get', {
+      ids: jobs.map(sharedReplayId),
+      ...WITHOUT_VALUES,
+    })
+    return jobs.flatMap(({ replayed, ...job }, index) =>
+      !replayed || (replays[index]?.createdAt ?? 0) >= this.task.askedAt ? job : [],
+    )
   }
 
   async count(hasTimeLeft: () => boolean): Promise<number | null> {
@@ -87,9 +111,9 @@ export class BulkRun implements BulkRunner {
     do {
       await attempt.save(checkpoint)
       attempt.signal.throwIfAborted()
-      const { jobs, cursor } = await this.#nextBatch(checkpoint.cursor, isSequencePass)
+      const { jobs, cursor } = await this.#nextBatch(checkpoint.cursor, isSequencePass, attempt.isContinued)
       const ids = jobs.filter(isInPass).map(({ id }) => id)
-      const outcomes = await (replay?.process(ids, checkpoint) ?? this.#changeAll(ids, attempt.signal))
+      const outcomes = await (replay?.process(ids, checkpoint) ?? this.#changeAll(jobs, attempt.signal))
       const errors = outcomes.filter((outcome) => typeof outcome === 'object')
       checkpoint = {
         ...checkpoint,
@@ -105,19 +129,26 @@ export class BulkRun implements BulkRunner {
     return checkpoint
   }
 
-  async #changeAll(ids: readonly JobId[], signal: AbortSignal): Promise<readonly Outcome[]> {
+  async #changeAll(jobs: readonly JobRecord[], signal: AbortSignal): Promise<readonly Outcome[]> {
     const outcomes: Outcome[] = []
-    for (const batch of batchesOf(ids, CONCURRENCY)) {
+    for (const batch of batchesOf(jobs, CONCURRENCY)) {
       signal.throwIfAborted()
-      outcomes.push(...(await Promise.all(batch.map((id) => this.#change(id)))))
+      outcomes.push(...(await Promise.all(batch.map((job) => this.#change(job)))))
     }
     return outcomes
   }
 
-  async #change(id: JobId): Promise<Outcome> {
-    const { action, dryRun } = this.task
+  async #change(job: JobRecord): Promise<Outcome> {
+    const { id } = job
+    const { action, dryRun, keepsWaits } = this.task
+    if (keepsWaits && isWaitOrTimer(job)) return 'skipped'
     if (dryRun) return 'done'
     try {
+      if (keepsWaits) {
+        // The store checks again, because the job may have run and started to sleep since it was listed.
+        const { outcomes } = await this.context.backend.ask('job.promote', { ids: [id], keepsWaits })
+        return outcomes[0] === 'promoted' ? 'done' : 'skipped'
+      }
       if (action === 'cancel') return (await this.client.cancel(id)) === 'already_terminal' ? 'skipped' : 'done'
       await (action === 'retry' ? this.client.retryNow(id) : this.client.remove(id))
       return 'done'

@@ -5,6 +5,7 @@
 
 import type {
   CompletionEffects,
+  Heartbeat,
   JobUpdate,
   MessageType,
   Reply,
@@ -111,6 +112,11 @@ function mapStoredJob(job: StoredJob, transform: Transform): StoredJob {
     progress: mapOptional(job.progress, transform),
     lastFailure: decodeFailure(job.lastFailure, transform),
   }
+}
+
+function mapProblems<Worker extends Heartbeat>(worker: Worker, map: (error: Failure) => Failure | null): Worker {
+  const problems = worker.problems?.map((each) => (each.error ? { ...each, error: map(each.error) } : each))
+  return problems === undefined ? worker : { ...worker, problems }
 }
 
 export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } = {
@@ -224,6 +230,18 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
       entities: reply.entities.map((entity) => entity && { ...entity, state: mapValue(entity.state, transform) }),
     }),
   },
+  'worker.heartbeat': {
+    request: (request, transform) => ({
+      ...request,
+      workers: request.workers.map((worker) => mapProblems(worker, (error) => encodeFailure(error, transform))),
+    }),
+  },
+  'worker.list': {
+    reply: (reply, transform) => ({
+      ...reply,
+      workers: reply.workers.map((worker) => mapProblems(worker, (error) => decodeFailure(error, transform))),
+    }),
+  },
   'dependency.create': NO_VALUES,
   'dependency.due': NO_VALUES,
   // The failure of a notification names only the parent's id.
@@ -237,6 +255,7 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'job.position': NO_VALUES,
   'job.promote': NO_VALUES,
   'job.replays': NO_VALUES,
+  'job.linkReplays': NO_VALUES,
   'job.remove': NO_VALUES,
   'key.change': { request: withoutErrorReasons },
   'key.list': NO_VALUES,
@@ -248,6 +267,7 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'clock.mark': NO_VALUES,
   'clock.repair': NO_VALUES,
   'queue.finished': NO_VALUES,
+  'queue.demand': NO_VALUES,
   'queue.front': NO_VALUES,
   'queue.skipped': NO_VALUES,
   'queue.purge': NO_VALUES,
@@ -264,7 +284,5 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   // These two carry values in their stored form.
   'value.scan': NO_VALUES,
   'value.swap': NO_VALUES,
-  'worker.heartbeat': NO_VALUES,
-  'worker.list': NO_VALUES,
   'worker.members': NO_VALUES,
 }

@@ -24,8 +24,9 @@ import type { Warn } from '../../core/telemetry.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import { type EnqueueManyContext, storeJobs } from '../jobs/enqueue-many.ts'
 import { type ReplayContext, replayed } from '../jobs/replay.ts'
-import { inheritedSteps } from '../steps/replay-steps.ts'
+import { inheritedSteps, withSignals } from '../steps/replay-steps.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
+import { markSubJobs } from '../subjobs/replayed-sub-jobs.ts'
 import { createDependencies } from './parents.ts'
 import { eachJob, readJobs } from './relatives.ts'
 import { isFailed } from './replay-chain.ts'
@@ -59,12 +60,23 @@ export async function replayWithChildren(
     if (!options.isResumed) return jobs
     const all: JobDefinition[] = []
     for (const job of jobs)
-      all.push(job.steps ? job : { ...job, ...(await inheritedSteps(sourceOf(job), { resume: true }, context)) })
+      all.push(
+        job.id === replay.id ? job : { ...job, ...(await inheritedSteps(sourceOf(job), { resume: true }, context)) },
+      )
     return all
   }
   const store = async (jobs: readonly JobDefinition[]): Promise<readonly EnqueueResult[]> => {
     const placed = await withSteps(await placeReplays(jobs, context))
-    return storeJobs(await retainParents(placed, context.backend, options.allowMissing), context, replay.id)
+    const results = await storeJobs(
+      await retainParents(placed, context.backend, options.allowMissing),
+      context,
+      replay.id,
+    )
+    const created = placed.filter(
+      (job, index) => results[index]?.outcome === 'created' && (job.steps || job.id === replay.id),
+    )
+    await markSubJobs(created, context)
+    return results
   }
   let plan = new ReplayPlan(source, replay, context)
   const jobs = await plan.build()
@@ -267,7 +279,9 @@ class ReplayPlan {
       if (!matches(job)) continue
       this.#sizeGuard.take(job.payload)
       this.#chains.addFailed(job)
-      const definition = { ...replayed(job, {}, this.#context), id: sharedReplayId(job) }
+      // The store lists a replay under its source only if the replay has `steps`.
+      const steps = job.state === 'dlq' && (await withSignals(job.id, [], this.#context.backend))
+      const definition = { ...replayed(job, {}, this.#context), ...steps, id: sharedReplayId(job) }
       found.push({ definition, children: await childrenOf(job, this.#context.backend) })
     }
     return found

@@ -4,6 +4,7 @@
  * job.
  */
 
+import { withReplayed } from '../../actors/kernel/replay-reads.ts'
 import type { ListQuery, Reply, StoredJob } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { EVENTS_QUEUE } from '../../core/event-names.ts'
@@ -31,10 +32,11 @@ import type { Engine } from '../../worker/engine.ts'
 import { toRecord } from './job-record.ts'
 import { PageInputs } from './list-inputs.ts'
 
-export const FILTER_OPTIONS: readonly string[] = [
-  ...['queue', 'state', 'type', 'label', 'waitingFor'],
+const FILTER_OPTIONS: readonly string[] = [
+  ...['queue', 'state', 'type', 'label', 'waitingFor', 'replayed'],
   ...['key', 'sequence', 'partition', 'worker', 'metadata', 'since', 'until'],
 ]
+const FILTER_FIELDS = new Set([...FILTER_OPTIONS, 'lane'])
 const OPTIONS = new Set([...FILTER_OPTIONS, 'order', 'limit', 'cursor', 'inputs', 'within'])
 /**
  * Minimum store page size when filtering. Enqueue times can be slightly out of order, so a small page that is beyond
@@ -64,10 +66,11 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
   const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(withCurrentNames(options))
   const inputs = parseFlag(options.inputs, 'inputs') ? new PageInputs(backend) : null
   const deadline = clock.monotonic() + withinMs
-  const readPage = (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
+  const readPage = async (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
     const timeLimit =
       withinMs === Number.POSITIVE_INFINITY ? {} : { timeLimitMs: Math.max(1, deadline - clock.monotonic()) }
-    return backend.ask('job.list', { ...query, ...timeLimit, limit: pageSize, cursor })
+    const page = await backend.ask('job.list', { ...query, ...timeLimit, limit: pageSize, cursor })
+    return { ...page, jobs: await withReplayed(page.jobs, backend) }
   }
   const isHidden: Filter = ({ queue }) => queue === EVENTS_QUEUE && query.queue === null
   const isMatch: Filter = (job) => !isHidden(job) && (filter?.(job) ?? true)
@@ -111,8 +114,16 @@ export function listMatcher(options: ListOptions): Filter {
     (filter?.(job) ?? true)
 }
 
+/** Checks that a filter has only the conditions of a list, without its options for paging. */
+export function checkFilterFields(filter: ListOptions): void {
+  // An empty array of ids, or a promise that was not awaited, has no conditions and would match every job.
+  if (Object.prototype.toString.call(filter) !== '[object Object]')
+    throw invalidArgument('filter', `expected an object such as { queue: 'mail' }; got ${show(filter)}`)
+  refuseUnknown(filter, FILTER_FIELDS, 'filter')
+}
+
 /** Validates the options before the store is called. */
-function parseList(options: ListOptions): ParsedList {
+export function parseList(options: ListOptions): ParsedList {
   refuseUnknown(options, OPTIONS, 'options')
   const { queue, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
   const { order = 'newest' } = options
@@ -141,16 +152,17 @@ function parseList(options: ListOptions): ParsedList {
   }
 }
 
-/** Each kind of wait occurs in one state, which spares the store the other jobs. */
-function statesToScan({ state, waitingFor }: ListOptions): ListQuery['states'] {
-  const states = state === undefined ? null : parseStates(state)
+/** Each kind of wait occurs in one state, as does `replayed`, which spares the store the other jobs. */
+function statesToScan({ state, waitingFor, replayed }: ListOptions): ListQuery['states'] {
+  let states = state === undefined ? null : parseStates(state)
+  if (replayed !== undefined) states = states?.includes('dlq') === false ? [] : ['dlq']
   if (waitingFor === undefined) return states
   const required = stateOfWait(parseWaitKind(waitingFor))
   return states?.includes(required) === false ? [] : [required]
 }
 
 function buildFilter(
-  { key, sequence, partition, worker, metadata, since, until, label, waitingFor }: ListOptions,
+  { key, sequence, partition, worker, metadata, since, until, label, waitingFor, replayed }: ListOptions,
   times: { readonly since: number; readonly until: number },
 ): Filter | null {
   const rules: Filter[] = []
@@ -164,6 +176,10 @@ function buildFilter(
     )
   }
   if (waitingFor !== undefined) rules.push((job) => waitsOf(job)?.some(({ kind }) => kind === waitingFor) === true)
+  if (replayed !== undefined) {
+    const expected = parseFlag(replayed, 'replayed')
+    rules.push((job) => (job.replayed === true) === expected)
+  }
   if (label !== undefined) {
     const expected = parseText(label, 'label', LIMITS.labelChars).toLowerCase()
     rules.push((job) => originOf(job.metadata)?.label?.toLowerCase().includes(expected) === true)

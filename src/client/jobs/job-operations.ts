@@ -4,6 +4,7 @@
  */
 
 import { loadField } from '../../actors/kernel/blobs.ts'
+import { withReplayed } from '../../actors/kernel/replay-reads.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -30,6 +31,7 @@ import { stepsOfReplay } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat, warnOfResumedMessage } from '../steps/replay-warnings.ts'
 import type { StepClient } from '../steps/step-operations.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
+import { markSubJobs } from '../subjobs/replayed-sub-jobs.ts'
 import type { SubJobTree } from '../subjobs/sub-job-tree.ts'
 import { addMiddleware, prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { accepted } from './enqueue-errors.ts'
@@ -166,7 +168,9 @@ export class JobOperations {
     const { backend } = this.#context
     if (backend.blobs)
       for (const field of ['payload', 'output', 'progress'] as const) job = await loadField(backend, job, field)
-    return job === null ? null : { ...toDetail(job), ...(await relativesOf(job, backend)) }
+    if (job === null) return null
+    const [marked = job] = await withReplayed([job], backend)
+    return { ...toDetail(marked), ...(await relativesOf(job, backend)) }
   }
 
   async getByIdempotencyKey(
@@ -267,7 +271,11 @@ export class JobOperations {
     const isResumed = options.resume === true || options.fromStep !== undefined
     if (withChildren)
       return this.#toHandle(await replayWithChildren(source, rootReplay, this.#context, { allowMissing, isResumed }))
-    return isOnce ? this.#storeOnce(rootReplay, allowMissing) : this.#storeReplay(rootReplay, allowMissing)
+    const handle = await (isOnce
+      ? this.#storeOnce(rootReplay, allowMissing)
+      : this.#storeReplay(rootReplay, allowMissing))
+    if (!handle.deduplicated) await markSubJobs([rootReplay], this.#context)
+    return handle
   }
 
   async #storeReplay(replay: JobDefinition, allowMissing: boolean, resend = false): Promise<JobHandle> {

@@ -1,7 +1,7 @@
 /** Finds the replays that continue a finished job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
-import type { StoredJob } from '../../backends/protocol/index.ts'
+import { isOwnReplay, type StoredJob } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 
@@ -12,7 +12,7 @@ export const readRecord = async (id: JobId, backend: BackendActor): Promise<Stor
 export async function readReplayIds(job: StoredJob, backend: BackendActor): Promise<readonly JobId[]> {
   if (!isTerminal(job.state)) return []
   const [ids = []] = (await backend.ask('job.replays', { ids: [job.id] })).replays
-  if (ids.length > 0) return ids
+  if (ids.some(isOwnReplay)) return ids.filter(isOwnReplay)
   // Releases up to 0.8.0 did not record a replay that starts from the beginning.
   const shared = await readRecord(sharedReplayId(job), backend)
   return shared === null ? [] : [shared.id]

@@ -17,6 +17,7 @@ import { warnOfDroppedReplay } from '../dependencies/replay-positions.ts'
 import { stepsOfReplay } from '../steps/replay-steps.ts'
 import { warnIfStepsRepeat, warnOfResumedMessage } from '../steps/replay-warnings.ts'
 import type { ResumeContext } from '../subjobs/replay-progress.ts'
+import { markSubJobs } from '../subjobs/replayed-sub-jobs.ts'
 import { requireAccepted } from './enqueue-errors.ts'
 import { isJobId } from './job-id.ts'
 import { buildReplay } from './replay.ts'
@@ -73,6 +74,10 @@ export async function enqueueReplays(
       dropped.add(job.id)
       await warnOfDroppedReplay(job, result.id, context)
     }
+    await markSubJobs(
+      jobs.filter(({ id }) => !dropped.has(id)),
+      context,
+    )
   }
   return dropped
 }

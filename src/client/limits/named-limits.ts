@@ -1,8 +1,9 @@
 /** The client's calls for named limits. */
 
-import { JointTake } from '../../actors/kernel/joint-take.ts'
-import { Sleepers } from '../../actors/kernel/limit-calls.ts'
+import { JointTake, waiterFor } from '../../actors/kernel/joint-take.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
+import type { LimitWaiter } from '../../backends/protocol/index.ts'
+import { orderOf } from '../../backends/shared/limit-record.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
 import type { Unset } from '../../core/options/unset.ts'
@@ -23,6 +24,8 @@ import type { Engine } from '../../worker/engine.ts'
 const TAKE_OPTIONS = new Set(['cost', 'key', 'timeout', 'signal'])
 const PAUSE_OPTIONS = new Set(['key', 'for'])
 const KEY_OPTIONS = new Set(['key'])
+/** A take outside a job ranks like a job with the default priority. */
+const CLIENT_WAITER: LimitWaiter = { order: orderOf(0), groups: [0, 0], flow: 0 }
 
 /** Options of `hf.take()`. */
 export interface ClientTakeOptions extends TakeOptions {
@@ -44,15 +47,15 @@ export interface LimitClient {
     options?: Pick<ClientTakeOptions, 'timeout' | 'signal'>,
   ): Promise<{ [Index in keyof Parts]: LimitGrant }>
   /** Pauses one key of a named limit in all processes. A pause never shortens an earlier one. */
-  pauseLimit(limit: LimitDefinition, options: { readonly for: Duration; readonly key?: string | Unset }): Promise<void>
-  /** Ends the pause of one key of a named limit. Takes that already wait return at their reserved time. */
-  resumeLimit(limit: LimitDefinition, options?: { readonly key?: string | Unset }): Promise<void>
+  pauseLimit(limit: LimitDefinition, options: { readonly for: Duration } & Pick<TakeOptions, 'key'>): Promise<void>
+  /** Ends the pause of one key of a named limit, and wakes the takes that fit the numbers of `limit`. */
+  resumeLimit(limit: LimitDefinition, options?: Pick<TakeOptions, 'key'>): Promise<void>
   /** Returns the use of one key of a named limit, or null if the key is idle. */
-  limitUsage(limit: LimitDefinition, options?: { readonly key?: string | Unset }): Promise<LimitUsage | null>
+  limitUsage(limit: LimitDefinition, options?: Pick<TakeOptions, 'key'>): Promise<LimitUsage | null>
 }
 
-export function limitCalls({ limits, backend, clock, timers }: Engine): { calls: LimitClient; close(): void } {
-  const sleepers = new Sleepers(timers)
+export function limitCalls({ limits, backend, clock }: Engine): { calls: LimitClient; close(): void } {
+  const sleepers = new Set<() => void>()
   let isClosed = false
   const calls: LimitClient = {
     async take(limit: LimitDefinition | readonly TakePart[], options: ClientTakeOptions = {}) {
@@ -66,14 +69,20 @@ export function limitCalls({ limits, backend, clock, timers }: Engine): { calls:
         while (!isClosed) {
           signal?.throwIfAborted()
           const waitMs = await take.ask((request, change) =>
-            limits.send(request, { maxWaitMs: Math.floor(endsAt - clock.monotonic()), ...change }),
+            limits.send(request, {
+              ...(!change.isProbe && { waiter: waiterFor(change, CLIENT_WAITER) }),
+              maxWaitMs: Math.floor(endsAt - clock.monotonic()),
+              ...change,
+            }),
           )
           if (waitMs === 0) return createGrants<never>(limit, requests, take.accept(), limits.adjust.bind(limits))
           if (take.ticket === undefined) throw timeoutError(splitLimitId(take.awaited.id).name, waitMs)
-          if (!isClosed && signal?.aborted !== true) await sleepers.sleep(waitMs + 1, signal)
+          if (!isClosed && signal?.aborted !== true)
+            await limits.watch.sleep(take.awaited.id, take.ticket, waitMs, sleepers, signal)
         }
         throw closedError()
       } finally {
+        void take.leave()
         if (take.holdsUnits && !isClosed) await take.refund()
       }
     },
@@ -93,7 +102,8 @@ export function limitCalls({ limits, backend, clock, timers }: Engine): { calls:
   }
   const close = (): void => {
     isClosed = true
-    sleepers.wakeAll()
+    limits.waker.close()
+    for (const wake of sleepers) wake()
   }
   return { calls, close }
 }

@@ -92,7 +92,7 @@ export async function inheritedSteps(
 }
 
 /** Copies the checkpoints, and adds the signals that the source has not consumed. */
-async function withSignals(
+export async function withSignals(
   id: JobId,
   steps: readonly StoredCheckpoint[],
   backend: BackendActor,

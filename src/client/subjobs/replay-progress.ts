@@ -1,6 +1,7 @@
 /** Reads what the unfinished sub-jobs of a call had done, so that a replay of their caller does not repeat it. */
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import { sizeOf } from '../../backends/codec.ts'
+import { isOwnReplay } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -83,7 +84,7 @@ export class ProgressReader {
     const { backend } = this.#context
     for (const ids of batchesOf(subJobs, BATCH_SIZE)) {
       const { replays } = await backend.ask('job.replays', { ids })
-      const id = ids.find((_, index) => replays[index]?.length !== 0)
+      const id = ids.find((_, index) => replays[index]?.some(isOwnReplay))
       if (id === undefined) continue
       // A concurrent call may have resumed the caller, which replays its sub-jobs.
       if ((await backend.ask('job.replays', { ids: [group.caller] })).replays[0]?.length !== 0) return

@@ -11,14 +11,17 @@ import type {
   SeriesEveryMs,
 } from '../../backends/protocol/index.ts'
 import { JOB_STATES, type JobRecord } from '../../core/job.ts'
+import { replayedField } from '../../core/replayed.ts'
 import type { LimitUsage } from '../../explain/limit-status.ts'
 import { readBlockedJobs } from '../../findings/blocked-jobs.ts'
 import type { Finding } from '../../findings/finding.ts'
+import { readStalledJobs, type Workload } from '../../findings/stalled-jobs.ts'
 import { isUnchecked } from '../../findings/store.ts'
 import type { ListedWorker } from '../../worker/worker-list.ts'
 import type { DataSource } from './data-source.ts'
 import { findFailedMachines } from './entities/instance-counts.ts'
 import { OPERATIONS_QUEUE } from './jobs/job-access.ts'
+import { FleetReader } from './overview/fleet-reader.ts'
 import { COUNT_MAX, ReadyHistory } from './overview/ready-history.ts'
 import type { buildCharts } from './overview/series-sum.ts'
 import { type PausedKeys, readPausedKeys } from './queues/paused-keys.ts'
@@ -47,6 +50,7 @@ const SLOW_REFRESH_MS = { inUse: 60_000, unused: 300_000 } as const
 const FIRST_COUNT = { atMost: 1_000, maxCappedCounts: 4 } as const
 const HOUR_MS = 3_600_000
 export const RUNNING_MAX = 200
+const RETRY_SAMPLE = { state: 'retry_wait', limit: 20, within: 200 } as const
 const RELEASES_MAX = 20
 const MEASURED_QUEUES_MAX = 100
 
@@ -75,12 +79,15 @@ export class DashboardCache {
   readonly workers: SharedQuery<readonly ListedWorker[]>
   /** The newest running jobs, up to `RUNNING_MAX`. */
   readonly running: SharedQuery<readonly JobRecord[]>
+  readonly retrying: SharedQuery<readonly JobRecord[]>
   readonly topics: SharedQuery<Topics>
   readonly schedules: SharedQuery<ScheduleScan>
   readonly storeBytes: SharedQuery<number | null>
   readonly storeFindings: SharedQuery<readonly Finding[]>
   readonly blockedJobs: SharedQuery<readonly Finding[]>
+  readonly stalledJobs: SharedQuery<readonly Finding[]>
   readonly failedMachines: SharedQuery<readonly Finding[] | null>
+  readonly fleet: FleetReader
   readonly ready = new ReadyHistory()
   readonly #releases = new Map<string, number>()
   readonly #memoryByQueue = new Map<string, SharedQuery<QueueMemory | null>>()
@@ -94,6 +101,7 @@ export class DashboardCache {
 
   constructor(source: DataSource) {
     this.#source = source
+    this.fleet = new FleetReader(source)
     const query = <T>(load: (previous: T | null) => Promise<T>, everyMs: number | ((value: T) => number)) =>
       new SharedQuery(load, everyMs, () => source.now())
     const slowInterval = ({ length }: readonly unknown[]): number =>
@@ -111,6 +119,7 @@ export class DashboardCache {
       async () => (await source.list({ state: 'running', limit: RUNNING_MAX })).jobs,
       REFRESH_MS.running,
     )
+    this.retrying = query(async () => (await source.list(RETRY_SAMPLE)).jobs, REFRESH_MS.blockedJobs)
     this.topics = query(() => source.topics(), slowInterval)
     this.schedules = query<ScheduleScan>(
       (previous) => scanSchedules(source, previous, this.now()),
@@ -121,6 +130,10 @@ export class DashboardCache {
       REFRESH_MS.storeFindings,
     )
     this.blockedJobs = query(() => this.#loadBlockedJobs(), REFRESH_MS.blockedJobs)
+    this.stalledJobs = query(
+      async () => readStalledJobs(source.explainReader, await this.#loadWorkload()),
+      REFRESH_MS.blockedJobs,
+    )
     this.failedMachines = query(
       () => findFailedMachines(source),
       (found) => (found === null ? SLOW_REFRESH_MS.inUse : REFRESH_MS.failedMachines),
@@ -130,6 +143,21 @@ export class DashboardCache {
     this.#minuteBuckets = query((previous) => this.#loadSeries(previous, 60_000, 2 * HOUR_MS), REFRESH_MS.series)
     this.#dayBuckets = query((previous) => this.#loadSeries(previous, 600_000, 24 * HOUR_MS), SLOW_REFRESH_MS.inUse)
     this.#weekBuckets = query((previous) => this.#loadSeries(previous, 600_000, 168 * HOUR_MS), SLOW_REFRESH_MS.inUse)
+  }
+
+  /** Names the queries behind the findings that have this status. */
+  checks(status: 'pending' | 'failed'): readonly string[] {
+    const queries = {
+      'the store': [this.storeFindings],
+      queues: [this.queues, this.policies, this.pausedKeys, this.topics],
+      workers: [this.workers, this.running],
+      'waiting jobs': [this.blockedJobs, this.stalledJobs],
+      'recent attempts': [this.#minuteBuckets],
+      'named limits': [this.namedLimits],
+      schedules: [this.schedules],
+      machines: [this.failedMachines],
+    }
+    return Object.entries(queries).flatMap(([name, all]) => (all.some((query) => query.status === status) ? name : []))
   }
 
   /** The current time on the store's clock. */
@@ -206,7 +234,10 @@ export class DashboardCache {
       .flatMap(({ counts }) => Object.values(counts))
       .filter((count) => count === atMost + 1).length
     if (cappedCounts > FIRST_COUNT.maxCappedCounts) return initialStats.map((stats) => ({ ...stats, atMost }))
-    const queues = cappedCounts === 0 ? initialStats : await this.#source.stats({ atMost: COUNT_MAX })
+    const queues =
+      cappedCounts === 0 && initialStats.every(({ replayed }) => replayed !== atMost)
+        ? initialStats
+        : await this.#source.stats({ atMost: COUNT_MAX })
     this.#recordReady(queues)
     return queues
   }
@@ -214,9 +245,15 @@ export class DashboardCache {
   async #loadQueues(): Promise<readonly QueueStats[]> {
     const queues = await this.#source.stats({ atMost: COUNT_MAX })
     this.#recordReady(queues)
-    if (!queues.some(({ counts }) => Object.values(counts).some(isCapped))) return queues
+    if (!queues.some(({ counts, replayed }) => Object.values(counts).some(isCapped) || replayed === COUNT_MAX))
+      return queues
     const fullCount = this.#fullCount.peek()?.value ?? []
-    return queues.map((stats) => withFullCount(stats, fullCount.find(({ queue }) => queue === stats.queue)?.counts))
+    return queues.map((stats) =>
+      withFullCount(
+        stats,
+        fullCount.find(({ queue }) => queue === stats.queue),
+      ),
+    )
   }
 
   /**
@@ -249,13 +286,23 @@ export class DashboardCache {
     throw new Error(unchecked.text)
   }
 
+  async #loadWorkload(): Promise<Workload> {
+    const [{ value: queues }, { value: workers }, { value: minutes, at }] = await Promise.all([
+      this.queues.latest(),
+      this.workers.latest(),
+      this.#minuteBuckets.latest(),
+    ])
+    return { nowMs: at + this.#clockOffsetMs, queues, workers, minutes }
+  }
+
   async #loadBlockedJobs(): Promise<readonly Finding[]> {
-    const [{ value: queues }, { value: workers }, { value: aboutStore }] = await Promise.all([
+    const [{ value: queues }, { value: workers }, { value: aboutStore }, minutes] = await Promise.all([
       this.queues.latest(),
       this.workers.latest(),
       this.storeFindings.latest(),
+      this.series(HOUR_MS),
     ])
-    return readBlockedJobs(this.#source, { nowMs: this.now(), queues, workers, aboutStore })
+    return readBlockedJobs(this.#source, { nowMs: this.now(), queues, workers, aboutStore, minutes })
   }
 
   async #loadPausedKeys(): Promise<readonly PausedKeys[]> {
@@ -265,7 +312,7 @@ export class DashboardCache {
   }
 
   async #loadWorkers(): Promise<readonly ListedWorker[]> {
-    const allWorkers = await this.#source.workers()
+    const allWorkers = await this.fleet.read()
     // Hide the workers that only run the dashboard's bulk operations.
     const workers = allWorkers.filter(({ queues }) => queues.some((queue) => queue !== OPERATIONS_QUEUE))
     for (const { release, startedAt } of workers)
@@ -290,9 +337,13 @@ export class DashboardCache {
 const isCapped = (count: number): boolean => count === COUNT_MAX + 1
 
 /** Replaces the capped counts of a queue with those from the latest uncapped count. */
-function withFullCount(stats: QueueStats, fullCount: QueueStats['counts'] | undefined): QueueStats {
+function withFullCount(stats: QueueStats, fullCount: QueueStats | undefined): QueueStats {
   if (fullCount === undefined) return stats
   const counts = { ...stats.counts }
-  for (const state of JOB_STATES) if (isCapped(counts[state])) counts[state] = Math.max(counts[state], fullCount[state])
-  return { ...stats, counts }
+  for (const state of JOB_STATES)
+    if (isCapped(counts[state])) counts[state] = Math.max(counts[state], fullCount.counts[state])
+  if (!isCapped(stats.counts.dlq) && stats.replayed !== COUNT_MAX) return { ...stats, counts }
+  // Dead letters that have been deleted since the full count are assumed to be replayed ones, which hides no open one.
+  const replayed = (fullCount.replayed ?? 0) - Math.max(0, fullCount.counts.dlq - counts.dlq)
+  return { ...stats, counts, ...replayedField(Math.max(replayed, stats.replayed ?? 0)) }
 }

@@ -26,8 +26,10 @@ import type { StreamInfo } from '../../definitions/stream.ts'
 import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
 import type { Explanation } from '../../explain/explain.ts'
+import type { ExplainReader } from '../../explain/explain-context.ts'
 import type { HookStatus } from '../../explain/hook-status.ts'
 import type { LimitUsage } from '../../explain/limit-status.ts'
+import type { ListedLimitWait } from '../../explain/listed-limit-waits.ts'
 import type { UnresolvedDeadLetter } from '../../findings/dead-letters.ts'
 import type { Finding } from '../../findings/finding.ts'
 import type { ScheduleInfo, ScheduleRange } from '../../schedules/schedule-info.ts'
@@ -143,6 +145,7 @@ export interface DataSource extends ClientMethods {
   storeBytes(): Promise<number | null>
   /** Returns null unless the store is Redis. */
   queueMemory(queue: string): Promise<QueueMemory | null>
+  readonly explainReader: ExplainReader
   storeFindings(): Promise<readonly Finding[]>
   /** Selects the dead letters that need attention. */
   unresolved(deadLetters: readonly JobRecord[]): Promise<readonly UnresolvedDeadLetter[]>
@@ -154,6 +157,9 @@ export interface DataSource extends ClientMethods {
   /** Returns the paused keys among the next `limit` keys that have an override or a pause. */
   pausedKeys(query: Pick<KeyQuery, 'queue' | 'limit' | 'cursor'>): Promise<Reply<'key.list'>>
   namedLimits(): Promise<readonly LimitUsage[]>
+  /** Resumes the key if `forMs` is null. */
+  setLimitPause(target: Pick<LimitUsage, 'name' | 'key'>, forMs: number | null): Promise<void>
+  limitWaits(jobs: readonly JobRecord[]): Promise<ReadonlyMap<JobId, ListedLimitWait>>
   /** Returns the publish time of the first event after each position, or null if there is no such event. */
   publishedAfter(
     positions: readonly { readonly stream: string; readonly partition: number; readonly after: number }[],

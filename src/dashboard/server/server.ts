@@ -2,6 +2,7 @@
  * The dashboard's request handler, loaded on the first request. It authorizes the request, then serves the data API
  * under `api/`, assets under `assets/`, and the HTML document for every other path, because the UI has its own router.
  */
+
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { currentName, withCurrentParams } from '../../core/lane-aliases.ts'
@@ -21,6 +22,7 @@ import { ACTION_ROUTES } from './jobs/job-actions.ts'
 import { showJob, showLogs, showOutput, showSteps, showStepValue, showValues } from './jobs/job-detail.ts'
 import { enqueueJob } from './jobs/job-enqueue.ts'
 import { listJobs } from './jobs/job-list.ts'
+import { limitRoutes } from './limits/limit-routes.ts'
 import { OPERATION_ROUTES } from './operations/operations.ts'
 import { type DashboardSettings, isUnder, resolvePublicPath } from './options.ts'
 import { overviewRoutes } from './overview/overview.ts'
@@ -187,6 +189,7 @@ export function createRoutes(source: DataSource): Routes {
     ...overviewRoutes(cache),
     ...queueRoutes(cache, requests),
     ...keyRoutes(cache, requests),
+    ...limitRoutes(cache, requests),
     ...scheduleRoutes(cache, requests),
     ...streamRoutes(source),
     ...entityRoutes(requests),

@@ -7,6 +7,8 @@
 const INTERVAL_FACTOR = 20
 /** If a refresh takes longer than this, callers get the previous value. */
 const REFRESH_WAIT_MS = 300
+/** A value is too old to rely on if its refresh has been due for this long. */
+const OVERDUE_MS = 10_000
 
 export interface Cached<T> {
   readonly value: T
@@ -24,6 +26,8 @@ export class SharedQuery<T> {
   #nextRefreshAt = Number.NEGATIVE_INFINITY
   #startedAt = Number.NEGATIVE_INFINITY
   #isStale = false
+  /** True from an invalidation until a later refresh has succeeded. */
+  isOutdated = false
 
   constructor(load: (previous: T | null) => Promise<T>, everyMs: number | ((value: T) => number), now: () => number) {
     this.#load = load
@@ -48,9 +52,16 @@ export class SharedQuery<T> {
     return this.#cached
   }
 
+  /** Tells whether callers are served an outdated value or none. An unused query is `ok`. */
+  get status(): 'ok' | 'pending' | 'failed' {
+    if (this.#error !== null && (this.#refresh !== null || !this.#isDue())) return 'failed'
+    return this.#refresh !== null && this.#now() - this.#nextRefreshAt > OVERDUE_MS ? 'pending' : 'ok'
+  }
+
   /** Marks the value as stale, so that the next caller triggers a refresh. */
   invalidate(): void {
     this.#isStale = true
+    this.isOutdated = true
   }
 
   /** Stores a value that the caller has just fetched itself. */
@@ -75,6 +86,8 @@ export class SharedQuery<T> {
     this.#refresh = this.#load(this.#cached?.value ?? null).then(
       (value) => {
         this.#cached = { value, at: startedAt }
+        this.#error = null
+        this.isOutdated = this.#isStale
         finish(this.#everyMs(value))
       },
       (error: unknown) => {

@@ -46,7 +46,7 @@ export function queueState(queue: QueueRow, findings: readonly Finding[], nowMs:
     const [, nextStep = advice] = PROBLEMS[kind] ?? []
     return `${text.charAt(0).toUpperCase()}${text.slice(1)}. ${nextStep}`
   })
-  const labels = new Set(queueFindings.map(({ kind }) => PROBLEMS[kind]?.[0] ?? kind))
+  const labels = new Set(queueFindings.map(({ kind }) => PROBLEMS[kind]?.[0] ?? kind.replaceAll('_', ' ')))
   if (queue.policy.paused) labels.add('paused')
   return { level: mostSevere.level, text: [...labels].join(', '), description: sentences.join(' ') }
 }
@@ -87,11 +87,15 @@ export function timeToDrain({ ready, policy, workers, doneInMs, growth }: QueueR
   return growth !== null && growth > GROWTH_MIN ? 'growing' : 'unknown'
 }
 
-export function queuesHeadline(queues: readonly QueueRow[], findings: readonly Finding[]): string {
+export function queuesHeadline(queues: readonly QueueRow[], findings: readonly Finding[], isPending = false): string {
   if (queues.length === 0) return 'Queues'
   const names = queues.map(({ queue }) => queue).filter((queue) => findings.some(({ subject }) => subject === queue))
-  // The only finding that names no single queue is the one about failures across many queues.
-  if (names.length === 0) return findings.length === 0 ? 'No problems detected' : 'Jobs are failing across queues'
+  const [first] = findings
+  if (first === undefined) return isPending ? 'Not checked yet' : 'No problems detected'
+  if (names.length === 0)
+    return first.kind === 'failing' || first.kind === 'dead_letters'
+      ? 'Jobs are failing across queues'
+      : `${first.subject} needs attention`
   const others = names.length > 3 ? [plural(names.length - 3, 'more queue')] : []
   return `${joinNames([...names.slice(0, 3), ...others])} ${names.length === 1 ? 'needs' : 'need'} attention`
 }

@@ -1,6 +1,6 @@
 /**
  * The route table. Most screens are in one bundle, because an extra request, which must pass `authorize`, costs more
- * than their size. The screens of entities and other optional features load on demand.
+ * than their size. The screens of workers, entities and optional features load on demand.
  */
 
 import type { FunctionComponent } from 'preact'
@@ -8,15 +8,12 @@ import lazy from 'preact-iso/lazy'
 import type { IconName } from './parts/icon.tsx'
 import { LoadFailure } from './parts/notice.tsx'
 import type { ScreenProps } from './routes.ts'
-import { CauseScreen } from './screens/cause.tsx'
 import { DeadScreen } from './screens/dead.tsx'
 import { JobScreen } from './screens/job.tsx'
 import { JobsScreen } from './screens/jobs.tsx'
-import { OperationScreen } from './screens/operation.tsx'
 import { OverviewScreen } from './screens/overview.tsx'
 import { QueueScreen } from './screens/queue.tsx'
 import { QueuesScreen } from './screens/queues.tsx'
-import { WorkersScreen } from './screens/workers.tsx'
 
 export interface Screen {
   readonly path: string
@@ -36,9 +33,9 @@ const lazyScreens =
     )
 
 const entityScreen = lazyScreens(() => import('./entity/entity-screens.ts'))
-const optionalScreen = lazyScreens<'SchedulesScreen' | 'StreamsScreen' | 'TopicsScreen'>(
-  () => import('./screens/optional-screens.ts'),
-)
+const optionalScreen = lazyScreens<
+  'CauseScreen' | 'OperationScreen' | 'SchedulesScreen' | 'StreamsScreen' | 'TopicsScreen' | 'WorkersScreen'
+>(() => import('./screens/optional-screens.ts'))
 
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
@@ -47,8 +44,8 @@ export const SCREENS: readonly Screen[] = [
   { path: '/jobs', component: JobsScreen, nav: { name: 'Jobs', icon: 'jobs', letter: 'j' } },
   { path: '/jobs/:queue/:id', component: JobScreen },
   { path: '/dead', component: DeadScreen, nav: { name: 'Dead letters', icon: 'dead', letter: 'd' } },
-  { path: '/dead/:cause', component: CauseScreen },
-  { path: '/operations/:queue/:id', component: OperationScreen },
+  { path: '/dead/:cause', component: optionalScreen('CauseScreen') },
+  { path: '/operations/:queue/:id', component: optionalScreen('OperationScreen') },
   {
     path: '/schedules',
     component: optionalScreen('SchedulesScreen'),
@@ -67,5 +64,9 @@ export const SCREENS: readonly Screen[] = [
     component: optionalScreen('StreamsScreen'),
     nav: { name: 'Streams', icon: 'streams', letter: 'r' },
   },
-  { path: '/workers', component: WorkersScreen, nav: { name: 'Workers', icon: 'workers', letter: 'w' } },
+  {
+    path: '/workers',
+    component: optionalScreen('WorkersScreen'),
+    nav: { name: 'Workers', icon: 'workers', letter: 'w' },
+  },
 ]

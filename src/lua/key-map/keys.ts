@@ -108,6 +108,8 @@ export const Key = {
   task_lock_expiry: 'task_lock_expiry', // sorted set: the fields of `task_locks`, by expiry
   named_limit: 'named_limit', // string: `named_limit:NAME:KEY` has a `LimitState` as JSON
   named_limits: 'named_limits', // sorted set: `NAME:KEY` of each `named_limit`, by expiry
+  limit_index: 'named_limit::index', // sorted set: like `named_limits`, which release 0.9.0 gives an expiry
+  limit_waiters: 'named_limit::waiters', // sorted set: `named_limit::waiters:NAME:KEY` has a waiting list
   clock_mark: 'clock', // string: `<mark> <peak>` (see backends/protocol/clock-messages.ts)
   series: 'series', // hash: `series:LENGTH:START` maps `<queue>\n<type>` to the counts of one time bucket
   series_names: 'series_names', // sorted set: the fields of `series`, by last count

@@ -54,7 +54,14 @@ local function queue_throttle(limits, allowance)
   return ThrottleCode.RATE .. Format.integer(token_bucket.ms_until_token(limits.rate, limits.debt))
 end
 
+-- Whether a full claim of `count` jobs must report the rate limit, so that a worker learns when the next token is due.
+-- Such a claim does not count as throttled.
+local function took_last_token(allowance, count)
+  return count > 0 and count >= allowance.total and allowance.total < allowance.slots
+end
+
 return {
+  took_last_token = took_last_token,
   read = read,
   read_allowance = read_allowance,
   use_tokens = use_tokens,

@@ -119,8 +119,10 @@ local promoted_count = promote_due.promote(queue, PROMOTE_MAX)
 local expired_job_count = expire_jobs(queue, tonumber(limit))
 local expired_output_count = expire_outputs(limit - expired_job_count)
 local has_reached_limit = expired_job_count + expired_output_count >= tonumber(limit)
+local has_steps = redis.call('EXISTS', Key.step_index) == 1
+if has_steps then require('steps/find_replayed').check_page() end
 -- The sweep removes the checkpoints that deleted jobs have left behind.
-local has_more_checkpoints = redis.call('EXISTS', Key.step_index) == 1 and require('steps/step_cleanup').sweep()
+local has_more_checkpoints = has_steps and require('steps/step_cleanup').sweep()
 local has_more_throttles = uses_deduplication and expire_throttles()
 if uses_deduplication then release_stranded_follow_ups(queue) end
 

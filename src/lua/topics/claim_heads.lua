@@ -119,6 +119,10 @@ local function report_remaining_heads(picked, limits, allowance, result)
   local is_queue_limit_reached = #result.ids >= allowance.total
   if #result.ids >= allowance.requested then
     if not is_queue_limit_reached then result.flags = ClaimFlag.HAS_MORE end
+    if queue_limits.took_last_token(allowance, #result.ids) then
+      result.throttle = queue_limits.queue_throttle(limits, allowance)
+    end
+    return
   elseif is_queue_limit_reached then
     result.throttle = queue_limits.queue_throttle(limits, allowance)
   elseif picked.has_unseen_heads then

@@ -2,7 +2,7 @@
 -- A topic runs the jobs of each partition in order, so only the first job of a partition, its head, can be runnable.
 --
 --! keys: meta scheduled retrying waiting_index leases completed cancelled dlq heads blocked_children partition_queues
---!   placements
+--!   placements step_index closed_step_index
 --! returns: the values that are named at the end of this file. queue_stats returns the same for a plain queue
 --! flags: no-writes
 
@@ -46,6 +46,7 @@ local scheduled_count = redis.call('ZCARD', Key.scheduled)
 local retrying_count = redis.call('ZCARD', Key.retrying)
 -- `Key.waiting_index` has every unfinished job that is not running.
 local queued_count = redis.call('ZCARD', Key.waiting_index) - scheduled_count - retrying_count
+local dead_count = redis.call('ZCARD', Key.dlq)
 
 return {
   queue_pause.is_active(pause) and 1 or 0,
@@ -56,10 +57,11 @@ return {
   redis.call('ZCARD', Key.leases), -- running jobs
   redis.call('ZCARD', Key.completed),
   redis.call('ZCARD', Key.cancelled),
-  redis.call('ZCARD', Key.dlq), -- dead letters
+  dead_count,
   oldest_run_time(),
   clock.now_text,
   redis.call('HLEN', Key.blocked_children), -- scheduled jobs that wait for other jobs
   count_due.count(Key.scheduled, clock.now),
   count_due.count(Key.retrying, clock.now),
+  dead_count > 0 and require('steps/count_replayed').count(Key.meta, Key.step_index, Key.closed_step_index) or 0,
 }

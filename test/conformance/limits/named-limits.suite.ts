@@ -30,6 +30,17 @@ function clientTests({ harness }: SuiteContext): void {
     }
   })
 
+  it('treats an integer key like its digits', async () => {
+    const hf = await harness().connect()
+    for (const key of [0, 0n, '0']) await hf.take([{ limit: api, key }])
+    await hf.pauseLimit(api, { key: 0, for: '1h' })
+    await expect(hf.take(api, { key: '0' })).rejects.toMatchObject(TIMED_OUT)
+    await hf.resumeLimit(api, { key: 0n })
+    expect(await hf.limitUsage(api, { key: 0 })).toMatchObject({ key: '0', windows: [{ used: 3 }], pausedUntil: null })
+    for (const key of [1.5, Number.NaN, 2 ** 53])
+      await expect(hf.take(api, { key })).rejects.toMatchObject({ code: 'INVALID_ARGUMENT', details: { field: 'key' } })
+  })
+
   it('keeps counting when a deployment changes the numbers, and expires an idle key', async () => {
     const hf = await harness().connect()
     await hf.take(api, { cost: 6 })

@@ -107,6 +107,23 @@ export function findingsSuite({ harness }: SuiteContext): void {
     expect(found).toMatchObject({ jobId: id, text: expect.stringContaining('for gpu') })
   })
 
+  it('reports a type that stands for no known reason beside one that moves, until it has run', async () => {
+    const [hf, raw] = [await harness().connect(), await harness().raw()]
+    const [task, mail] = [defineJob('task'), defineJob('mail')]
+    const { id } = await hf.enqueue(task, null)
+    await harness().advance(120_000)
+    await hf.enqueue(mail, null)
+    await hf.runUntilEmpty({ handlers: [handle(mail, () => {})] })
+    const { findings } = await openDashboard()
+    const found = await retryUntil(async () => {
+      await announce(raw, [heartbeatOf('worker-a', { types: ['task', 'mail'] })])
+      return (await findings('jobs_stalled'))[0]
+    }, 'the finding')
+    expect(found).toMatchObject({ level: 'warn', jobId: id, text: expect.stringContaining('worker-a could start it') })
+    await hf.runUntilEmpty({ handlers: [handle(task, () => {})] })
+    expect(await (await openDashboard()).findings('jobs_stalled')).toEqual([])
+  })
+
   it('reports an expired lease that nobody recovers, without failing the health check', async () => {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const aboutQueues = async () => (await checkedHealth(hf)).warnings.filter(({ queue }) => queue !== undefined)

@@ -1,15 +1,22 @@
 /** Tests that workers load models for the jobs in the store, and claim those jobs only afterwards. */
-import { defineJob, handle, inThread } from 'holdfast'
+import { defineJob, type Holdfast, handle, inThread, type JobContract } from 'holdfast'
 import { expect, it } from 'vitest'
 import type { Claim, Request as StoreRequest } from '#dist/src/backends/protocol/index.js'
 import { eventsOf, eventually, rejection } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
+import { healthNaming } from '../../support/health.ts'
 import type { SuiteContext } from '../harness.ts'
 import { HeldJobs, times } from './held-jobs.ts'
 import { ModelFolder } from './model-folder.ts'
 
 const [faces, search, mail] = [defineJob('faces'), defineJob('search'), defineJob('mail')]
 const filler = defineJob('filler', { queue: 'other' })
+
+/** Waits until `faces` is freed. A claim in flight may still name it, and has ended once another job has run. */
+async function untilCold(hf: Holdfast, folder: ModelFolder, other: JobContract): Promise<void> {
+  await eventually(() => folder.log.includes('teardown faces'), 'the model is freed')
+  await (await hf.enqueue(other, {})).result()
+}
 
 export function modelsSuite({ harness }: SuiteContext): void {
   it('runs the jobs of the loaded model first, and all jobs in runUntilEmpty', async () => {
@@ -59,6 +66,7 @@ export function modelsSuite({ harness }: SuiteContext): void {
     // A resize sends a heartbeat.
     await worker.resize({ concurrency: 2 })
     await eventually(async () => (await hf.explain(job.id))?.blockers[0]?.text.includes('failed to load'), 'a reason')
+    expect((await healthNaming(await harness().connect(), /^worker_problem: .*is lost/)).ok).toBe(true)
     expect(await (await hf.enqueue(mail, 0)).result()).toBe('sent')
     expect(await hf.get(job.id)).toMatchObject({ state: 'queued', attempts: 0 })
     folder.remove('dead')
@@ -131,7 +139,7 @@ export function modelsSuite({ harness }: SuiteContext): void {
     const folder = new ModelFolder()
     const handlers = [folder.handler(faces, { idleTimeout: 1 }), handle(mail, () => 'sent')]
     await harness().worker(hf, { handlers, concurrency: 1 })
-    await eventually(() => folder.log.includes('teardown faces'), 'the model is freed')
+    await untilCold(hf, folder, mail)
     folder.create('slow')
     const job = await hf.enqueue(faces, {})
     await eventually(() => folder.loads.length === 2, 'the model is loading')
@@ -166,7 +174,7 @@ export function modelsSuite({ harness }: SuiteContext): void {
     const [folder, held, other] = [new ModelFolder(), new HeldJobs(), defineJob('other', { queue: 'other' })]
     const models = [folder.handler(faces, { idleTimeout: 1 }), folder.handler(other, { idleTimeout: 600 })]
     await harness().worker(hf, { handlers: [...models, handle(mail, held.run), handle(filler, () => {})] })
-    await eventually(() => folder.log.includes('teardown faces'), 'the model is freed')
+    await untilCold(hf, folder, filler)
     folder.create('slow')
     const [job] = await hf.enqueueMany([faces, mail].map((each) => ({ job: each, input: {} })))
     await held.until('mail')

@@ -421,6 +421,27 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
   },
 )
 
+it('a move within a sequence reads the same number of pages per job, however many jobs it moves', async () => {
+  const client = await server.connect(sessionSettings(LIMITS))
+  await prepare(client)
+  await fill()
+  await fillSequences()
+  await admin.query("UPDATE holdfast.job SET sequence = 'long' WHERE queue = 's'")
+  async function pagesPerJob(length: number): Promise<number> {
+    const rows = Array.from({ length }, (_, index) => ({ id: `s/${index + 1}`, queue: 's', key: 'long' }))
+    const values = valuesFor(statements.get('sequence_move'), 1, { rows }).map(literal)
+    await client.query('BEGIN')
+    const reply = await client.query(`EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) EXECUTE sequence_move (${values})`)
+    await client.query('ROLLBACK')
+    const { Plan: plan } = reply.rows[0]['QUERY PLAN'][0]
+    expect(mostRows(plan)).toBeGreaterThanOrEqual(length)
+    return (plan['Shared Hit Blocks'] + plan['Shared Read Blocks']) / length
+  }
+  const few = await pagesPerJob(100)
+  expect(await pagesPerJob(2_000)).toBeLessThan(1.5 * few)
+  await client.end()
+})
+
 it('a claim that starts at a position reads little more than the rows it needs', async () => {
   const client = await server.connect(sessionSettings(LIMITS))
   await prepare(client)

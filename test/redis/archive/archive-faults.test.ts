@@ -66,17 +66,21 @@ test.each(seeds(1))('loses no value and leaves no key (seed %i)', async (seed) =
   async function change(round: number): Promise<void> {
     const text = `${below(2) === 0 ? 'fail' : 'ok'} ${round}`
     const input = below(2) === 0 ? large(text) : text
-    const [id = '', [job] = []] = [...saved][below(saved.size)] ?? []
+    const [id = '', [job, ...details] = []] = [...saved][below(saved.size)] ?? []
     const isRemoval = below(2) === 0
     await save((await hf.enqueue('every-value', input)).id, input)
-    if (job?.state === 'dlq' && !isRemoval) await save((await hf.replay(id)).id, job.input)
+    if (job?.state === 'dlq' && !isRemoval) {
+      saved.set(id, [{ ...job, replayed: true }, ...details])
+      await save((await hf.replay(id)).id, job.input)
+    }
     if (isRemoval && saved.delete(id)) await hf.remove(id)
   }
   const readAll = () =>
     Promise.all(
       [...saved].map(async ([id, values]) => {
         const found = await despiteOutage(() => readEverything(hf, id)).catch((error: unknown) => error)
-        if (saved.has(id)) expect(found, id).toEqual(values)
+        // A read during the replay may find the dead letter with or without its mark.
+        if (saved.has(id)) expect([values, saved.get(id)], id).toContainEqual(found)
       }),
     )
   /** Cuts off the replica once it has the application's writes. It takes over without the moves that follow. */

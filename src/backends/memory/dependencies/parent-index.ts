@@ -86,6 +86,11 @@ export class ParentIndex {
     }
   }
 
+  /** The queues of the finished parents that have children to notify. */
+  pendingQueues(): readonly string[] {
+    return takeFirst(this.pendingParents, CHILDREN_MAX).map(queueOf)
+  }
+
   private markPending(id: JobId): void {
     this.pendingParents.add(id)
     this.unreported.push(id)

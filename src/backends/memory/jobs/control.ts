@@ -8,6 +8,7 @@ import { type Failure, isTerminal, type JobDefinition, type JobId } from '../../
 import {
   type NewSignal,
   type RemoveOutcome,
+  type ReplayLink,
   type Reply,
   type Request,
   type SignalOutcome,
@@ -103,14 +104,21 @@ export function remove(store: StoreAccess, row: JobRow | undefined, now: number)
   return 'removed'
 }
 
-export function promote(store: StoreAccess, { ids }: Request<'job.promote'>, now: number): Reply<'job.promote'> {
-  const outcomes = ids.map((id) => {
+export function promote(
+  store: StoreAccess,
+  { ids, keepsWaits, releasedBy }: Request<'job.promote'>,
+  now: number,
+): Reply<'job.promote'> {
+  const outcomes = ids.map((id, index) => {
     const row = store.jobs.get(id)
     if (row === undefined) return 'not_found' as const
     if (row.state !== 'scheduled' && row.state !== 'retry_wait') return 'invalid_state' as const
-    const { steps } = row.run
+    const { steps, leaseEpoch } = row.run
+    if (keepsWaits && row.state === 'scheduled' && leaseEpoch > 0) return 'invalid_state' as const
+    const isReleased = row.state === 'scheduled' && row.runAt > now
+    if (releasedBy && !(isReleased && leaseEpoch === releasedBy[index])) return 'invalid_state' as const
     // A suspended job also needs its wait ended, or it would suspend again as soon as it runs.
-    if (row.state === 'scheduled' && steps !== null && steps.awaits !== null) steps.wake(now)
+    if (!releasedBy && row.state === 'scheduled' && steps !== null && steps.awaits !== null) steps.wake(now)
     makeDue(store, row, now)
     return 'promoted' as const
   })
@@ -135,11 +143,18 @@ export function linkReplayToSource(store: StoreAccess, row: JobRow, now: number)
   row.run.steps = new CheckpointStore()
   row.run.steps.store(steps, now)
   for (const signal of signals) row.run.steps.accept(signal, now)
-  const source = replayOf === null ? undefined : store.jobs.get(replayOf)
-  if (source === undefined || !isTerminal(source.state)) return
-  source.run.steps ??= new CheckpointStore()
-  source.run.steps.replays.push(id)
-  for (const signal of signalsAfter(signalsSeen, source.run.steps.signals)) row.run.steps.accept(signal, now)
+  const source = replayOf === null ? undefined : linkReplay(store, { source: replayOf, replay: id })
+  for (const signal of signalsAfter(signalsSeen, source?.signals)) row.run.steps.accept(signal, now)
+}
+
+/** Returns the checkpoints of the source, if that job is stored and has finished. */
+export function linkReplay(store: StoreAccess, { source, replay }: ReplayLink): CheckpointStore | undefined {
+  const row = store.jobs.get(source)
+  if (row === undefined || !isTerminal(row.state)) return undefined
+  row.run.steps ??= new CheckpointStore()
+  if (!row.run.steps.replays.includes(replay)) row.run.steps.replays.push(replay)
+  if (row.state === 'dlq') row.page?.markReplayed(row)
+  return row.run.steps
 }
 
 function deliverSignal(store: StoreAccess, signal: NewSignal, now: number): SignalOutcome {

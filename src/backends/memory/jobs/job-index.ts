@@ -44,6 +44,13 @@ export class Page<Row extends IndexedRow> {
   readonly types = new Set<string>()
   /** A lower bound on the `runAt` of the queued rows. */
   readyFrom = Number.POSITIVE_INFINITY
+  /** The dead letters that were replayed. */
+  replayed: Set<Row> | null = null
+
+  markReplayed(row: Row): void {
+    this.replayed ??= new Set()
+    this.replayed.add(row)
+  }
 
   /** Called with 1 after a row enters a state, and with -1 before it leaves the state. */
   count({ state, runAt }: Row, change: 1 | -1): void {
@@ -100,6 +107,7 @@ export class JobIndex<Row extends IndexedRow> {
     if (page === null) return
     row.page = null
     page.count(row, -1)
+    page.replayed?.delete(row)
     page.size -= 1
     if (page.size * 2 < page.rows.length) page.rows = page.rows.filter(isStored)
     if (page.size === 0 && page !== this.lastPage) this.pages.splice(this.pages.indexOf(page), 1)
@@ -109,6 +117,10 @@ export class JobIndex<Row extends IndexedRow> {
     const totals = zeroCounts()
     for (const state of JOB_STATES) totals[state] = this.pages.reduce((sum, { counts }) => sum + counts[state], 0)
     return totals
+  }
+
+  replayedCount(): number {
+    return this.pages.reduce((sum, { replayed }) => sum + (replayed?.size ?? 0), 0)
   }
 
   /** Returns the earliest `runAt` of the queued rows, or Infinity if there are none. */

@@ -3,6 +3,7 @@
  * changes a row.
  */
 import type { AttemptRecord } from '../../../core/job.ts'
+import { replayedField } from '../../../core/replayed.ts'
 import type {
   ClaimedJob,
   ExpiredLease,
@@ -253,6 +254,7 @@ export function countJobsByQueue(
       paused: activePause(queue.pause, now) !== null,
       counts: queue.index.counts(),
       ...dueField(due),
+      ...replayedField(queue.index.replayedCount()),
       oldestReadyMs: Number.isFinite(readyFrom) ? now - readyFrom : null,
     }
   })

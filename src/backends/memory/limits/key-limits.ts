@@ -1,6 +1,14 @@
 /** The overrides, pauses and token buckets of the concurrency keys of one queue in the memory store. */
 import type { KeyChange, KeyOverride, KeyUsage, Pause, QueueLimits, RateLimit } from '../../protocol/index.ts'
-import { activePause, keyBlockerOf, keyRateOf, overrideAfter, pauseAfter } from '../../shared/key-flow.ts'
+import {
+  type KeyLimits as AppliedLimits,
+  activePause,
+  keyAllowance,
+  keyBlockerOf,
+  keyRateOf,
+  overrideAfter,
+  pauseAfter,
+} from '../../shared/key-flow.ts'
 import { type Bucket, bucketUnder, FULL_BUCKET, takeTokens, tokensAt } from '../../shared/limits.ts'
 
 export type KeyBlock = Pick<KeyUsage, 'blockedBy' | 'blockedForMs'>
@@ -57,15 +65,22 @@ export class KeyLimits {
   }
 
   blockOf(key: string, running: number, now: number): KeyBlock {
+    return keyBlockerOf(this.limitsOf(key, now), running, now)
+  }
+
+  allowanceOf(key: string, running: number, now: number): number {
+    return keyAllowance(this.limitsOf(key, now), running, now)
+  }
+
+  private limitsOf(key: string, now: number): AppliedLimits {
     const rate = this.rateOf(key)
-    const limits = {
+    return {
       maxInFlight: this.maxInFlightOf(key),
       rate,
       weight: this.weightOf(key),
       pause: activePause(this.pauses.get(key) ?? null, now),
       bucket: rate === null ? FULL_BUCKET : this.bucketOf(key, rate),
     }
-    return keyBlockerOf(limits, running, now)
   }
 
   /** Takes a token if the key has a rate limit. */

@@ -45,7 +45,13 @@ export function listKeys(queue: Queue | undefined, query: KeyQuery, { running, n
   const indexed = [...index.keys()].filter((key) => key > after && index.firstOf(key, null) !== undefined)
   const allKeys = new Set([...indexed, ...unindexed.keys(), ...runningByKey.keys(), ...limits.configuredKeys(now)])
   const { page, cursor } = pageOf(allKeys, query)
-  return { keys: page.map(usageOf), cursor, isPartial }
+  const keys = page.map(usageOf)
+  if (!query.withDemand) return { keys, cursor, isPartial }
+  const startable = keys.reduce(
+    (sum, each) => sum + Math.min(each.waiting, limits.allowanceOf(each.key, each.running, now)),
+    0,
+  )
+  return { keys, cursor, isPartial, demand: { startable, keyless: usageOf(NO_KEY).waiting } }
 }
 
 /** Pages through the keys that have settings and returns the paused ones, so a page may be short or empty. */

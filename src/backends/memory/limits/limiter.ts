@@ -149,7 +149,7 @@ export class Limiter {
     const hasParked = claim.hasSkipped || this.index.hasBlocked(types)
     const outcome = { requested, granted: rows.length, hasReady, hasParked }
     const reason = throttleOf(allowance, outcome)
-    if (reason !== null) this.countThrottle(reason, now)
+    if (reason !== null && rows.length < requested) this.countThrottle(reason, now)
     const throttle = reason === null ? null : { reason, inMs: this.throttleDelayMs(reason, now) }
     return { rows, more: mayClaimMore(allowance, outcome), throttle }
   }

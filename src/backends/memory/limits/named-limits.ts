@@ -1,14 +1,26 @@
 /** The records of named limits in the memory store. */
 import type { Reply, Request } from '../../protocol/index.ts'
+import { BUSY_EXPIRY, DUE_LIMITS_MAX } from '../../shared/limit-record.ts'
 import { changeLimit } from '../../shared/named-limit.ts'
 
 export class NamedLimits {
-  readonly #records = new Map<string, { readonly state: string; readonly expiresAt: number }>()
+  readonly #records = new Map<
+    string,
+    { readonly state: string; readonly expiresAt: number; readonly entries: string[] }
+  >()
 
   change(request: Request<'limit.change'>, now: number): Reply<'limit.change'> {
-    const { results, ...record } = changeLimit(this.#records.get(request.id)?.state ?? null, request, now)
-    this.#records.set(request.id, record)
-    return { results }
+    const { state: stored = null, entries = [] } = this.#records.get(request.id) ?? {}
+    const { state, expiresAt, ...reply } = changeLimit(stored, request, now, entries)
+    this.#records.set(request.id, { state, expiresAt, entries })
+    return reply
+  }
+
+  due(now: number): Pick<Reply<'lease.reap'>, 'dueLimits'> {
+    const due = [...this.#records].filter(
+      ([, { expiresAt }]) => expiresAt >= BUSY_EXPIRY && expiresAt <= BUSY_EXPIRY + now,
+    )
+    return due.length === 0 ? {} : { dueLimits: due.slice(0, DUE_LIMITS_MAX).map(([id]) => id) }
   }
 
   list(request: Request<'limit.list'>, nowMs: number): Reply<'limit.list'> {

@@ -47,3 +47,11 @@ export function usageOf(
   const usage = (queue?.limiter ?? new Limiter(NO_LIMITS)).usage(name, runningInQueue, now)
   return { ...usage, parked: usage.parked + (queue?.deferred.size ?? 0) }
 }
+
+export const demandLimitsOf = (queues: readonly Queue[], now: number): Omit<Reply<'queue.demand'>, 'handoffs'> => ({
+  rates: queues.flatMap(({ name, limiter }) => {
+    const tokens = limiter?.usage(name, [], now).tokens ?? null
+    return tokens === null ? [] : { queue: name, tokens }
+  }),
+  keyedQueues: queues.filter(({ limiter }) => limiter?.keys.isEmpty === false).map(({ name }) => name),
+})

@@ -5,17 +5,31 @@
  */
 
 import type { JobId } from '../../../core/job.ts'
+import type { Reply, Request } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { releaseDeferred } from '../../sql/deduplication/stored-keys.ts'
+import { readDemand } from '../../sql/limits/demand.ts'
 import { type Plan, read } from '../../sql/plan.ts'
 import { unlessLocked } from '../../sql/skip-locked.ts'
 import type { Runner } from '../runner.ts'
 import { advanceDeferred } from '../sequences/deferred.ts'
 
-export function* releaseAll(): Plan<readonly JobId[]> {
+function* findDeferred(): Plan<{ readonly hasKeys: boolean; readonly sequenceQueues: string[] }> {
   const [work] = yield* read<{ has_keys: number; sequence_queues: string }>('deferred_work', [{}])
-  const followUps = work?.has_keys === 1 ? yield* unlessLocked('release debounced jobs', releaseDeferred) : null
-  return [...(followUps ?? []), ...(yield* advanceDeferred(JSON.parse(work?.sequence_queues ?? '[]')))]
+  return { hasKeys: work?.has_keys === 1, sequenceQueues: JSON.parse(work?.sequence_queues ?? '[]') }
+}
+
+/** A deferred job is `waiting`, so the counts do not show that it needs a worker. */
+export function* demandWithDeferred(request: Request<'queue.demand'>): Plan<Reply<'queue.demand'>> {
+  const reply = yield* readDemand(request)
+  const { hasKeys, sequenceQueues } = yield* findDeferred()
+  return { ...reply, handoffs: [...reply.handoffs, ...sequenceQueues, ...(hasKeys ? [null] : [])] }
+}
+
+export function* releaseAll(): Plan<readonly JobId[]> {
+  const { hasKeys, sequenceQueues } = yield* findDeferred()
+  const followUps = hasKeys ? yield* unlessLocked('release debounced jobs', releaseDeferred) : null
+  return [...(followUps ?? []), ...(yield* advanceDeferred(sequenceQueues))]
 }
 
 export class DeferredReleases {

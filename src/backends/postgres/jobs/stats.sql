@@ -170,6 +170,27 @@ FROM holdfast.job
 WHERE namespace_id = :ns AND state = 'running' AND @is_requested_queue
 GROUP BY queue, state
 UNION ALL
+-- The dead letters that list a replay. The condition is that of the index `archive_replayed`. Until a large archive has
+-- that index, counting would read every dead letter, so all count as open.
+SELECT dead_queue.queue, 'replayed', totals.jobs, NULL AS oldest_ms, 0 AS due
+FROM (
+  SELECT queue
+  FROM holdfast.counter
+  WHERE namespace_id = :ns AND state = 'dlq' AND @is_requested_queue
+  GROUP BY queue
+  HAVING sum(jobs) > 0
+) AS dead_queue
+CROSS JOIN LATERAL (
+  SELECT count(*) AS jobs
+  FROM (
+    SELECT FROM holdfast.archive
+    WHERE namespace_id = :ns AND queue = dead_queue.queue AND state = 'dlq'
+      AND steps::text LIKE ANY (ARRAY['%"key":">%', '%"key": ">%', '%"key" : ">%'])
+    LIMIT :limit - 1
+  ) AS capped
+) AS totals
+WHERE EXISTS (SELECT FROM pg_catalog.pg_index WHERE indexrelid = to_regclass('holdfast.archive_replayed') AND indisvalid)
+UNION ALL
 -- The rows of `counter` add up to the number of archived jobs.
 SELECT queue, state, sum(jobs)::bigint, NULL AS oldest_ms, 0 AS due
 FROM holdfast.counter

@@ -1,5 +1,5 @@
 /**
- * Completes the primary key and the sequence index of a large archive, whose existing partitions the migrations did not
+ * Completes the primary key and the later indexes of a large archive, whose existing partitions the migrations did not
  * index. The indexes are built concurrently, so workers keep running. An interrupted run can be repeated.
  */
 import type { Database } from '../connection/database.ts'
@@ -19,12 +19,25 @@ WHERE part.inhparent = to_regclass('holdfast.archive')
   AND pg_has_role(child.relowner, 'USAGE')
 ORDER BY child.relname = 'archive_rest', child.relname`
 
-/** The partitions that lack their part of `archive_sequence`, in the same order. */
-const UNINDEXED = `SELECT relname AS name FROM pg_catalog.pg_class
+/** `suffix` gives a partition's index the name that PostgreSQL would choose. */
+const INDEXES = [
+  { name: 'archive_sequence', suffix: 'sequence_seq_idx', definition: '(sequence, seq) WHERE sequence IS NOT NULL' },
+  {
+    name: 'archive_replayed',
+    suffix: 'namespace_id_queue_idx',
+    definition: `(namespace_id, queue)
+      WHERE state = 'dlq' AND steps::text LIKE ANY (ARRAY['%"key":">%', '%"key": ">%', '%"key" : ">%'])`,
+  },
+] as const
+
+type Index = (typeof INDEXES)[number]
+
+/** The partitions that lack their part of an index, in the same order as `UNKEYED`. */
+const unindexed = ({ name }: Index): string => `SELECT relname AS name FROM pg_catalog.pg_class
 WHERE oid IN (SELECT inhrelid FROM pg_catalog.pg_inherits WHERE inhparent = to_regclass('holdfast.archive'))
-  AND to_regclass('holdfast.archive_sequence') IS NOT NULL
+  AND to_regclass('holdfast.${name}') IS NOT NULL
   AND oid NOT IN (SELECT indrelid FROM pg_catalog.pg_index JOIN pg_catalog.pg_inherits ON inhrelid = indexrelid
-    WHERE inhparent = to_regclass('holdfast.archive_sequence'))
+    WHERE inhparent = to_regclass('holdfast.${name}'))
   AND pg_has_role(relowner, 'USAGE')
 ORDER BY relname = 'archive_rest', relname`
 
@@ -44,8 +57,19 @@ export async function archiveKeyStatus(db: Database, schema: string): Promise<'c
   return rows.length > 0 ? 'complete' : 'incomplete'
 }
 
-export const hasDeferredIndexes = async (db: Database, schema: string): Promise<boolean> =>
-  (await listPartitions(db, schema, UNKEYED)).length + (await listPartitions(db, schema, UNINDEXED)).length > 0
+const INVALID_REPLAY_INDEX = `SELECT FROM pg_catalog.pg_index
+WHERE indexrelid = to_regclass('holdfast.archive_replayed') AND NOT indisvalid`
+
+export async function replayIndexStatus(db: Database, schema: string): Promise<{ replayIndex?: 'incomplete' }> {
+  const { rows } = await db.query(unprepared(INVALID_REPLAY_INDEX, schema), [])
+  return rows.length > 0 ? { replayIndex: 'incomplete' } : {}
+}
+
+export async function hasDeferredIndexes(db: Database, schema: string): Promise<boolean> {
+  for (const sql of [UNKEYED, ...INDEXES.map(unindexed)])
+    if ((await listPartitions(db, schema, sql)).length > 0) return true
+  return false
+}
 
 async function listPartitions(db: Database, schema: string, sql: string): Promise<readonly string[]> {
   const { rows } = await db.query(unprepared(sql, schema), [])
@@ -66,7 +90,8 @@ export async function completeArchiveKey(options: SchemaChangeOptions): Promise<
     if (!db.facts.isPooled) await db.query(unprepared(NO_SESSION_TIMEOUTS), [])
     const partitions = await listPartitions(db, schema, UNKEYED)
     for (const name of partitions) await addKey(options, name, name === partitions.at(-1))
-    for (const name of await listPartitions(db, schema, UNINDEXED)) await addSequenceIndex(options, name)
+    for (const index of INDEXES)
+      for (const name of await listPartitions(db, schema, unindexed(index))) await addIndex(options, name, index)
   }
   await db.transaction(work, { isRepeated: false })
 }
@@ -85,14 +110,18 @@ async function addKey(options: SchemaChangeOptions, partition: string, isLast: b
   await changeArchive(options, statements)
 }
 
-async function addSequenceIndex(options: SchemaChangeOptions, partition: string): Promise<void> {
-  const index = quoted(`${partition}_sequence_seq_idx`)
+async function addIndex(
+  options: SchemaChangeOptions,
+  partition: string,
+  { name, suffix, definition }: Index,
+): Promise<void> {
+  const index = quoted(`${partition}_${suffix}`)
   for (const sql of [
     `DROP INDEX CONCURRENTLY IF EXISTS holdfast.${index}`,
-    `CREATE INDEX CONCURRENTLY ${index} ON holdfast.${quoted(partition)} (sequence, seq) WHERE sequence IS NOT NULL`,
+    `CREATE INDEX CONCURRENTLY ${index} ON holdfast.${quoted(partition)} ${definition}`,
   ])
     await options.db.query(unprepared(sql, options.schema), [])
-  await changeArchive(options, [`ALTER INDEX holdfast.archive_sequence ATTACH PARTITION holdfast.${index}`])
+  await changeArchive(options, [`ALTER INDEX holdfast.${name} ATTACH PARTITION holdfast.${index}`])
 }
 
 async function changeArchive(options: SchemaChangeOptions, statements: readonly string[]): Promise<void> {

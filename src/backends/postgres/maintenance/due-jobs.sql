@@ -48,6 +48,25 @@ FROM clock, :input_rows
 WHERE @unindexed(job.state) IN ('scheduled', 'retry_wait') AND @job_by_id(input)
 RETURNING input.i, clock.now
 
+-- name: job_promote_released
+-- Ends the delay with which the run `epoch` has released a job. A locked job is left to the caller's next check.
+--! rows: id text, epoch bigint
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
+released AS MATERIALIZED (
+  SELECT input.i, input.id
+  FROM clock, :input_rows
+  JOIN holdfast.job AS job ON @job_by_id(input)
+  WHERE @unindexed(job.state) = 'scheduled'
+    AND job.lease_epoch = input.epoch
+    AND job.run_at > clock.now
+  FOR UPDATE OF job SKIP LOCKED
+)
+UPDATE holdfast.job AS job
+SET state = 'queued', run_at = clock.now, updated_at = clock.now
+FROM clock, released
+WHERE @job_by_id(released)
+RETURNING released.i, clock.now
+
 -- name: deadline_queues
 -- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
 --@include scan_queues(holdfast.job, deadline_at IS NOT NULL AND state <> 'running')

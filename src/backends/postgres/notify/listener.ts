@@ -10,6 +10,7 @@ import type { Notification } from 'pg'
 import { type TimerHandle, withDeadline } from '../../../core/clock.ts'
 import { nonce } from '../../../core/random.ts'
 import { resetWarning, warnOnce } from '../../../core/warnings.ts'
+import { dropConnection } from '../connection/driver-socket.ts'
 import { backOffMs, type Wiring } from '../connection/wiring.ts'
 import { quoted } from '../statement.ts'
 import { type Marks, parsePayload, probeOf } from './channel.ts'
@@ -36,7 +37,7 @@ export interface ListeningClient {
   once(event: 'end', listener: () => void): unknown
   on(event: 'error', listener: (error: Error) => void): unknown
   on(event: 'notification', listener: (message: Notification) => void): unknown
-  readonly connection: { readonly stream: { destroy(): unknown } }
+  end(): Promise<void>
   /** On a shared connection: records the partition channels of this store, and returns those that any store needs. */
   shareChannels?(channels: ReadonlySet<string>): ReadonlySet<string>
 }
@@ -94,7 +95,7 @@ export class Listener {
   async close(): Promise<void> {
     this.isClosed = true
     this.isReceiving = false
-    this.client?.connection.stream.destroy()
+    if (this.client !== undefined) dropConnection(this.client)
     this.interruptPause()
     await this.running
   }
@@ -156,7 +157,7 @@ export class Listener {
       return 'lost'
     } finally {
       this.isReceiving = false
-      client.connection.stream.destroy()
+      dropConnection(client)
       this.client = undefined
     }
   }

@@ -42,6 +42,7 @@ export class Notifier {
   /** Unlike `isSending`, this delays no other notification, because the insert in front may wait for a lock. */
   private isSendingEarly = false
   private isClosed = false
+  private lastSend: Promise<void> | undefined
 
   constructor(private readonly options: NotifierOptions) {}
 
@@ -93,6 +94,15 @@ export class Notifier {
     this.scheduleSend()
   }
 
+  /** Sends the pending notifications without waiting for the interval. Resolves once the server has answered them. */
+  async flush(): Promise<void> {
+    while (!this.isClosed && (this.isScheduled || this.isSending)) {
+      this.endInterval()
+      this.scheduleSend()
+      await this.lastSend
+    }
+  }
+
   close(): void {
     this.isClosed = true
     this.hasPendingCancel = false
@@ -135,7 +145,7 @@ export class Notifier {
     this.isSending = true
     // Errors are ignored, because idle workers find the jobs by polling.
     const sent = db.query(this.options.statement ?? NOTIFY, [channel, payload]).catch(() => {})
-    void sent.then(() => {
+    this.lastSend = sent.then(() => {
       this.isSending = false
       if (!this.isClosed) this.scheduleSend()
     })

@@ -3,7 +3,9 @@
  * `FinishNotifications` to tell waiting clients that jobs have finished.
  */
 import { Client, type Pool } from 'pg'
+import { succeedsWithin } from '../../../core/clock.ts'
 import type { Backend } from '../../backend.ts'
+import { DeferredWakes } from '../../sql/jobs/deferred-wakes.ts'
 import { type OpenOptions, wiringOf } from '../connection/connect.ts'
 import type { PostgresDatabase } from '../connection/database.ts'
 import { DEFAULT_PORT, type PostgresLocation, serverOf, type Target } from '../connection/location.ts'
@@ -24,12 +26,23 @@ export interface OpenWakeOptions extends OpenOptions {
   readonly location: PostgresLocation
 }
 
+export interface Notifications {
+  readonly wake: Wake
+  readonly owners: OwnerWake
+  readonly finishNotifications: FinishNotifications
+  readonly deferredWakes: DeferredWakes
+  /** Sends the notifications that closing the store would lose. It gives up on an unresponsive server. */
+  readonly flushNotifications: () => Promise<unknown>
+}
+
+const FLUSH_MS = 1_000
+
 /** The LISTEN connection is opened when the first worker subscribes. */
 export async function openWake(
   db: PostgresDatabase,
   options: OpenWakeOptions,
   call: Backend['call'] | null = null,
-): Promise<{ wake: Wake; owners: OwnerWake; finishNotifications: FinishNotifications }> {
+): Promise<Notifications> {
   const { location, namespace } = options
   const wiring = wiringOf(options)
   const { clock, timers } = wiring
@@ -63,7 +76,12 @@ export async function openWake(
     listen: listener && (() => listener.start()),
     isReceiving: () => listener?.isReliable === true,
   })
-  return { wake, owners, finishNotifications }
+  const deferredWakes = new DeferredWakes(timers, (queue) => wake.ready(queue))
+  const flushNotifications = (): Promise<unknown> => {
+    deferredWakes.flush()
+    return succeedsWithin(Promise.all([notifier?.flush(), finishNotifier?.flush(), channels.flush()]), FLUSH_MS, timers)
+  }
+  return { wake, owners, finishNotifications, deferredWakes, flushNotifications }
 }
 
 interface ListenSource {

@@ -82,6 +82,10 @@ export class PartitionChannels {
     this.listeners.notify(channels)
   }
 
+  flush(): Promise<void> {
+    return this.notifier.flush()
+  }
+
   close(): void {
     this.notifier.close()
   }

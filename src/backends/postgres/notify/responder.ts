@@ -40,6 +40,7 @@ export class Responder {
   private state: 'quiet' | 'waiting' | 'responded' = 'quiet'
   private hasSentLastReceipt = false
   private hasHintSinceResponse = false
+  private awaitsOwnReceipt = false
   private boost = 1
   private readonly pending = new Set<string | null>()
   private timer: TimerHandle = null
@@ -54,10 +55,11 @@ export class Responder {
     this.marks = signals(markOf)
   }
 
-  wakePeers(count: number): void {
+  /** The same notification wakes the other groups that serve `queues`. */
+  wakePeers(count: number, queues: readonly string[] = []): void {
     // This worker would otherwise be the first to respond to its own call.
     this.hasSentLastReceipt = false
-    this.options.notify(count > 1 ? [this.names.wake, this.names.burst] : [this.names.wake])
+    this.options.notify([this.names.wake, ...(count > 1 ? [this.names.burst] : []), ...queues])
   }
 
   /** Handles a notification. `queues` are those of its queues that the worker serves. */
@@ -85,6 +87,8 @@ export class Responder {
 
   stop(): void {
     this.options.timers.clear(this.timer)
+    // That receipt will cancel the rounds for notifications that this worker can no longer answer.
+    if (this.awaitsOwnReceipt) this.wakePeers(1)
   }
 
   private get canRespond(): boolean {
@@ -107,6 +111,7 @@ export class Responder {
     this.options.notify(isLate ? [receipt, self, late] : [receipt, self])
     this.state = 'quiet'
     this.hasSentLastReceipt = true
+    this.awaitsOwnReceipt = true
   }
 
   private onReceipt(marks: readonly string[]): void {
@@ -117,6 +122,7 @@ export class Responder {
     timers.clear(this.timer)
     // The receipt has also cancelled the rounds for the notifications that were sent while it was on its way.
     if (this.hasSentLastReceipt) {
+      this.awaitsOwnReceipt = false
       if (this.pending.size > 0) deliver([...this.pending])
       // A worker with free slots misses no hint, but may lack the resources for the job.
       if (hasMissedHint() || (this.hasHintSinceResponse && !group.canStandIn())) this.wakePeers(1)

@@ -5,6 +5,7 @@
  */
 import { EventEmitter } from 'node:events'
 import type { Client } from 'pg'
+import { dropConnection } from '../connection/driver-socket.ts'
 import { quoted } from '../statement.ts'
 import type { ListeningClient } from './listener.ts'
 
@@ -61,8 +62,6 @@ export class SharedConnection {
 }
 
 class SharedClient extends EventEmitter implements ListeningClient {
-  /** Mimics the driver's socket. `Listener` destroys it to disconnect, which here leaves the shared connection. */
-  readonly connection = { stream: { destroy: (): void => this.leave() } }
   private physical: PhysicalConnection | null = null
   private pendingCalls = 0
   private partitionChannels: ReadonlySet<string> = new Set()
@@ -95,7 +94,7 @@ class SharedClient extends EventEmitter implements ListeningClient {
     return [this.channel, ...this.partitionChannels]
   }
 
-  /** A failed call stays counted, so `leave` destroys the connection after a failure too. */
+  /** A failed call stays counted, so `end` destroys the connection after a failure too. */
   private async trackPending<T>(work: Promise<T>): Promise<T> {
     this.pendingCalls += 1
     const result = await work
@@ -109,13 +108,14 @@ class SharedClient extends EventEmitter implements ListeningClient {
     if (physical?.members.delete(this) === true) this.emit('end')
   }
 
-  private leave(): void {
+  /** Leaves the shared connection. */
+  async end(): Promise<void> {
     const { physical, channels, pendingCalls } = this
     this.ended()
     if (physical === null) return
     const needed = physical.channels
     const unused = channels.filter((channel) => !needed.has(channel))
-    if (physical.members.size === 0 || pendingCalls > 0) physical.client.connection.stream.destroy()
+    if (physical.members.size === 0 || pendingCalls > 0) dropConnection(physical.client)
     else if (unused.length > 0)
       physical.query(unused.map((channel) => `UNLISTEN ${quoted(channel)}`).join(';')).catch(() => {})
   }

@@ -8,8 +8,10 @@ import type { TimeAndRandom } from '../../../core/random.ts'
 import type { CancelListener, HintListener, HintSubscription, PeerGroup } from '../../backend.ts'
 import type { SendBehind } from '../connection/database.ts'
 import { markOf } from './channel.ts'
+import { PostgresLookout } from './lookout.ts'
 import type { Notifier } from './notifier.ts'
 import { Responder } from './responder.ts'
+import { SharedHandOver } from './shared-hand-over.ts'
 
 /** A job that is due sooner than this may have been claimed already. */
 const DUE_MARGIN_MS = 100
@@ -26,6 +28,9 @@ interface Subscriber {
   /** Whether a hint arrived while the worker was busy, possibly after its last claim. */
   hasMissedHint: boolean
   responder?: Responder
+  lookout?: PostgresLookout
+  sharedHandOver?: SharedHandOver
+  group?: PeerGroup
 }
 
 export interface WakeOptions extends TimeAndRandom {
@@ -70,7 +75,13 @@ export class Wake {
       // Without notifications, workers cannot wake each other, so each must act as if it were alone.
       ...(options.notifier !== null &&
         options.listener !== null && { joinGroup: (group: PeerGroup) => this.join(subscriber, group) }),
+      get lookout() {
+        return subscriber.lookout
+      },
+      handOver: (isRoutine) => (isRoutine ? subscriber.sharedHandOver?.request() : this.handOver(subscriber)),
       stop: () => {
+        subscriber.sharedHandOver?.flush()
+        subscriber.lookout?.stop()
         subscriber.responder?.stop()
         subscribers.delete(subscriber)
       },
@@ -79,15 +90,28 @@ export class Wake {
 
   private join(subscriber: Subscriber, group: PeerGroup): (count: number) => void {
     const { timers, random, notifier } = this.options
+    const shared = { timers, random, group, notify: (names: readonly string[]) => notifier?.notifyTogether(names) }
+    subscriber.group = group
+    subscriber.lookout = new PostgresLookout(shared)
+    subscriber.sharedHandOver = new SharedHandOver(this.options, group.name, (name) =>
+      this.handOver(subscriber, [name]),
+    )
     const responder = new Responder({
-      ...{ timers, random, group },
-      notify: (names) => notifier?.notifyTogether(names),
+      ...shared,
       deliver: (queues) => deliver(subscriber, queues),
       isIdle: () => subscriber.isWanted,
       hasMissedHint: () => subscriber.hasMissedHint,
     })
     subscriber.responder = responder
     return (count) => responder.wakePeers(count)
+  }
+
+  private handOver({ queues, group, responder }: Subscriber, signals: readonly string[] = []): void {
+    const names = [...queues.values()]
+    // All workers of a topic would respond, and each of them watches its due times already.
+    if (group === undefined || names.every((queue) => this.topics.has(queue))) return
+    const shared = names.filter((queue) => !this.topics.has(queue) && group.knownOthersIn(queue).length > 0)
+    responder?.wakePeers(1, [...shared, ...signals])
   }
 
   /** Announces that this process made jobs ready in the queue. null means any queue. See `Notifier.notify`. */
@@ -123,7 +147,7 @@ export class Wake {
 
   /**
    * Returns true if the queue's enqueued jobs are due after a delayed job that this process has announced. The worker that
-   * claims that job learns their due time, so they need no notification.
+   * claims that job learns their due time, so their notification can wait.
    */
   followsDelayedJob(queue: string, jobs: readonly JobDefinition[]): boolean {
     const now = this.options.clock.now()
@@ -145,11 +169,11 @@ export class Wake {
   }
 
   /**
-   * Called when a claim found job types that its worker cannot handle. The wrong worker may have been woken, so all
-   * are.
+   * Called when jobs may be ready that the workers of this process cannot handle. One worker might be the wrong one, so
+   * all are woken.
    */
-  foundJobsForOthers(queue: string): void {
-    this.wakeAll([markOf(queue)])
+  foundJobsForOthers(queue: string | null): void {
+    this.wakeAll(queue === null ? null : [markOf(queue)])
     this.options.notifier?.notify(queue)
   }
 
@@ -179,6 +203,8 @@ export class Wake {
     for (const subscriber of this.subscribers) {
       const queues = queuesOf(subscriber, marks)
       for (const queue of queues) if (queue !== null) this.backlogs.received(queue, now)
+      subscriber.sharedHandOver?.received(marks ?? [])
+      subscriber.lookout?.received(marks ?? [])
       if (subscriber.responder === undefined) deliver(subscriber, queues)
       else subscriber.responder.received(marks ?? [], queues)
     }

@@ -61,13 +61,18 @@ ON CONFLICT (namespace_id, queue, key) DO UPDATE SET held_by = excluded.held_by
 -- Places each job before all waiting jobs of its sequence, so the last row comes first. The caller has locked the jobs.
 --! rows: id text, queue text, key text
 UPDATE holdfast.job AS job
-SET position = coalesce((
-  SELECT moved.position
-  FROM holdfast.job AS moved
-  WHERE moved.namespace_id = :ns AND moved.queue = input.queue AND moved.sequence = input.key AND moved.position < 0
-  ORDER BY moved.position
-  LIMIT 1
-), 0) - input.i
+-- The array is built before the first write. A later lookup would have to skip the index entries of all moved jobs.
+SET position = (ARRAY(
+  SELECT coalesce((
+    SELECT moved.position
+    FROM holdfast.job AS moved
+    WHERE moved.namespace_id = :ns AND moved.queue = input.queue AND moved.sequence = input.key AND moved.position < 0
+    ORDER BY moved.position
+    LIMIT 1
+  ), 0) - input.i
+  FROM :input_rows
+  ORDER BY input.i
+))[input.i]
 FROM :input_rows
 WHERE @job_by_id(input)
 

@@ -78,6 +78,10 @@ export class RedisArchive implements Archive {
     await this.archiveQueues(proceed)
   }
 
+  get isUnlimited(): boolean {
+    return this.pressure.isUnlimited
+  }
+
   async isNearlyFull(): Promise<boolean> {
     // A single server has all queues, so any name stands for them.
     if (!this.session.servers.facts().isCluster && !(await this.pressure.mayBeFull('default'))) return false

@@ -35,6 +35,8 @@ export async function countCompleted({ session, queue }: QueueContext): Promise<
 }
 
 export class MemoryPressure {
+  /** True if the last `mayBeFull` found a server without a memory limit. */
+  isUnlimited = false
   /** By the first queue of a server: the server's time at which its history was last found to be small. */
   private readonly smallHistoryAt = new Map<string, number>()
 
@@ -57,7 +59,8 @@ export class MemoryPressure {
   /** False if one command shows that the queue's server is not full, as it does on most servers. */
   async mayBeFull(queue: string): Promise<boolean> {
     const { session } = this
-    const { usedShare } = await memoryOf({ session, queue })
+    const { usedShare, limitBytes } = await memoryOf({ session, queue })
+    this.isUnlimited = limitBytes === Infinity
     return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
   }
 

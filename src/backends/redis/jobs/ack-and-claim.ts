@@ -60,6 +60,8 @@ export interface ClaimListener {
   onJobsFinished(queue: string): void
   /** The first job of a type that this worker does not handle was parked for other workers. */
   onTypeParked(queue: string): void
+  /** See `QueueListener.otherTypesWait`. */
+  onOtherTypesWaiting(queue: string, hasFreedLimit: boolean): void
   readonly mixedQueues: MixedQueues
   readonly lostClaims: LostClaims
 }
@@ -241,8 +243,8 @@ export class AckAndClaimCall {
     const { jobs, corruptJobs, flags, nextDueAt, nowMs } = reply
     if (flags.includes(ClaimFlag.RESULTS_AWAITED)) this.listener.onJobsFinished(queue)
     if (corruptJobs.length > 0) await this.deadLetterCorrupt(queue, corruptJobs)
-    if (flags.includes(ClaimFlag.HAS_PARKED_TYPES)) this.listener.mixedQueues.markMixed(queue)
     if (flags.includes(ClaimFlag.NEW_PARKED_TYPE)) this.listener.onTypeParked(queue)
+    if (flags.includes(ClaimFlag.HAS_PARKED_TYPES)) this.onParkedTypes(queue, reply)
     if (flags.includes(ClaimFlag.JOB_UNBLOCKED)) this.listener.onJobUnblocked(queue)
     const unhandled = claim === null ? [] : unhandledIn(jobs, claim)
     if (unhandled.length > 0 && flags.includes(ClaimFlag.LIMITED)) await refundTokens(this.session, queue, unhandled)
@@ -256,6 +258,13 @@ export class AckAndClaimCall {
       throttle: parseThrottle(queue, reply.throttle),
       jobs: unhandled.length === 0 ? jobs : jobs.filter((job) => !unhandled.includes(job)),
     }
+  }
+
+  private onParkedTypes(queue: string, { flags, throttle }: ClaimReply): void {
+    this.listener.mixedQueues.markMixed(queue)
+    // The queue's concurrency limit would stop other workers too.
+    if (throttle === ThrottleCode.IN_FLIGHT) return
+    this.listener.onOtherTypesWaiting(queue, flags.includes(ClaimFlag.LIMITED) && this.request.acks.length > 0)
   }
 
   /** Releases jobs that this worker has no handler for. The next claim parks them. */

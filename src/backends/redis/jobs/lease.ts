@@ -1,4 +1,5 @@
 /** Renews leases, reaps expired ones, and probes queues for work. */
+
 import { AckCode, RenewCode } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { RunState } from '../../../lua/key-map/records.ts'
@@ -6,6 +7,7 @@ import type { AckResult, ExpiredLease, RenewOutcome, Reply, Request } from '../.
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { isAnyDependencyDue } from '../dependencies/due-dependencies.ts'
 import { type QueueKeys, registryKey } from '../key.ts'
+import { dueNamedLimits } from '../limits/named-limits.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { bufferOf, decodeLetter, hasGoneFlag, hasReleased, listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
@@ -75,10 +77,13 @@ export async function reap(
     if (hasReleased(textOf(reply[0]))) onReady(queue)
     expired.push(...readExpired(reply, queue))
   }
+  // On a Cluster, the leases of the other nodes must be recovered while the node of the limits is down.
+  const dueLimits = dueNamedLimits(session).catch(() => ({}))
   const dependenciesDue = await isAnyDependencyDue(session, registry)
   return {
     ackResults,
     expired,
+    ...(await dueLimits),
     ...session.dependencyQueues.takeFinished(),
     ...(dependenciesDue && { dependenciesDue }),
   }

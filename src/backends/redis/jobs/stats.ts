@@ -1,5 +1,6 @@
 /** Counts the jobs of queues from the sizes of their sets. On a single server, one call covers many queues. */
 
+import { replayedField } from '../../../core/replayed.ts'
 import type { QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -26,7 +27,7 @@ async function recountIfTopic(session: RedisSession, stats: QueueStats): Promise
 
 const QUEUES_PER_CALL = 100
 /** Must match the reply of `queue_stats.lua`, which `decodeStats` reads. */
-const VALUES_PER_QUEUE = 14
+const VALUES_PER_QUEUE = 15
 
 async function countJobs(session: RedisSession, queues: readonly string[]): Promise<readonly QueueStats[]> {
   const { servers, scripts } = session
@@ -56,7 +57,7 @@ const topicStats = async (session: RedisSession, topic: string): Promise<QueueSt
 
 function decodeStats(queue: string, reply: readonly RedisReply[]): QueueStats {
   const [paused, , queued, scheduled, retryWait, running, completed, cancelled, dlq, oldest, now, waiting] = reply
-  const [dueScheduled, dueRetryWait] = reply.slice(-2)
+  const [dueScheduled, dueRetryWait, replayed] = reply.slice(-3)
   const oldestAt = optionalNumber(oldest)
   return {
     queue,
@@ -73,6 +74,7 @@ function decodeStats(queue: string, reply: readonly RedisReply[]): QueueStats {
       dlq: numberOf(dlq),
     },
     ...dueField({ scheduled: numberOf(dueScheduled), retry_wait: numberOf(dueRetryWait) }),
+    ...replayedField(numberOf(replayed)),
     oldestReadyMs: oldestAt === null ? null : numberOf(now) - oldestAt,
   }
 }

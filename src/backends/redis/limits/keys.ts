@@ -44,10 +44,12 @@ export async function listKeys(session: RedisSession, request: Request<'key.list
   }
   const keys: KeyUsage[] = []
   let isPartial = false
+  let startable = 0
   const readPage = async (count: number, after: string, names: readonly string[]): Promise<string> => {
     const reply = await session.run('key_list', queue, [count, after, KEY_WAITING_MAX, ...names])
     const [next, partial, now, rows] = listOf(reply)
     keys.push(...listOf(rows).map((row) => parseKeyUsage(listOf(row), numberOf(now))))
+    for (const row of listOf(rows)) startable += numberOf(listOf(row).at(-1))
     isPartial ||= numberOf(partial) === 1
     return textOf(next)
   }
@@ -58,7 +60,10 @@ export async function listKeys(session: RedisSession, request: Request<'key.list
   let cursor = checkedCursor(request.cursor)
   do cursor = await readPage(Math.min(limit - keys.length, KEYS_PER_CALL), cursor, [])
   while (cursor !== '' && keys.length < limit)
-  return { keys, cursor: cursor === '' ? null : cursor, isPartial }
+  const page = { keys, cursor: cursor === '' ? null : cursor, isPartial }
+  if (!request.withDemand) return page
+  const [keyless] = (await listKeys(session, { queue, keys: [''], limit: 1, cursor: null })).keys
+  return { ...page, demand: { startable, keyless: keyless?.waiting ?? 0 } }
 }
 
 function checkedCursor(cursor: string | null): string {

@@ -1,16 +1,57 @@
-/** Stores each key of a named limit as one expiring string, under the namespace's hash tag. */
-import type { LimitResult, Reply, Request } from '../../protocol/index.ts'
-import { namedLimitKey, namedLimitsKey } from '../key.ts'
+/** Stores each key of a named limit as a string and a sorted set of waiters, under the namespace's hash tag. */
+import { Key } from '../../../lua/key-map/keys.ts'
+import type { LimitNotice, Reply, Request } from '../../protocol/index.ts'
+import { BUSY_EXPIRY, DUE_LIMITS_MAX } from '../../shared/limit-record.ts'
+import type { RedisReply } from '../connection/servers.ts'
+import { limitWaitersKey, namedLimitKey, namespaceKey } from '../key.ts'
 import { listOf, optionalText, textOf } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 
-export async function changeNamedLimit(
+/** Some hosts charge per command. With default settings, a namespace without limits is checked once a minute. */
+const SKIPPED_WITHOUT_LIMITS = 11
+const checksToSkip = new WeakMap<RedisSession['servers'], number>()
+
+function runChange(
   { servers, scripts, namespace }: RedisSession,
+  id: string,
+  args: readonly string[],
+): Promise<RedisReply> {
+  const indexes = [Key.named_limits, Key.limit_index].map((role) => namespaceKey(namespace, role))
+  const keys = [namedLimitKey(namespace, id), ...indexes, limitWaitersKey(namespace, id)]
+  return servers.run(scripts.limit_change, keys, [id, ...args])
+}
+
+export async function changeNamedLimit(
+  session: RedisSession,
   { id, ...request }: Request<'limit.change'>,
 ): Promise<Reply<'limit.change'>> {
-  const keys = [namedLimitKey(namespace, id), namedLimitsKey(namespace)]
-  const reply = await servers.run(scripts.limit_change, keys, [id, JSON.stringify(request)])
-  return { results: JSON.parse(textOf(reply)) as LimitResult[] }
+  // The script's JSON has no arbitrary strings.
+  const json = JSON.stringify({ ...request, changes: request.changes.map((change) => ({ ...change, job: undefined })) })
+  const jobs = request.changes.map((change) => ('job' in change && change.job) || '')
+  const [reply, notices, idleIds] = listOf(await runChange(session, id, [json, ...jobs]))
+  checksToSkip.delete(session.servers)
+  // A failure must not lose the grants. The next new key finds the same idle ones.
+  await Promise.allSettled(listOf(idleIds).map((idleId) => runChange(session, textOf(idleId), ['{}'])))
+  const toNotice = ([status, entry]: readonly RedisReply[]): LimitNotice => [
+    textOf(status) as LimitNotice[0],
+    textOf(entry),
+  ]
+  return { ...JSON.parse(textOf(reply)), notices: listOf(notices).map((notice) => toNotice(listOf(notice))) }
+}
+
+export async function dueNamedLimits(session: RedisSession): Promise<Pick<Reply<'lease.reap'>, 'dueLimits'>> {
+  const { servers, namespace } = session
+  const index = namespaceKey(namespace, Key.limit_index)
+  const skipCount = checksToSkip.get(servers) ?? 0
+  checksToSkip.set(servers, skipCount - 1)
+  if (skipCount > 0 || servers.isDown?.(index) === true) return {}
+  const [, highestScore] = listOf(await servers.command('ZRANGE', index, [index, -1, -1, 'WITHSCORES'])).map(textOf)
+  // A change during the read has removed the entry.
+  if (highestScore === undefined && checksToSkip.has(servers)) checksToSkip.set(servers, SKIPPED_WITHOUT_LIMITS)
+  if (Number(highestScore ?? 0) < BUSY_EXPIRY) return {}
+  const range = [index, BUSY_EXPIRY, BUSY_EXPIRY + (await serverTimeMs(session)), 'LIMIT', 0, DUE_LIMITS_MAX]
+  const dueLimits = listOf(await servers.command('ZRANGEBYSCORE', index, range)).map(textOf)
+  return dueLimits.length === 0 ? {} : { dueLimits }
 }
 
 export async function listNamedLimits(
@@ -18,12 +59,18 @@ export async function listNamedLimits(
   request: Request<'limit.list'>,
 ): Promise<Reply<'limit.list'>> {
   const { servers, namespace } = session
-  const [index, nowMs] = [namedLimitsKey(namespace), await serverTimeMs(session)]
-  const range = [index, '+inf', nowMs, 'LIMIT', 0, request.limit]
+  const nowMs = await serverTimeMs(session)
+  const lastIn = async (role: string): Promise<readonly string[]> => {
+    const index = namespaceKey(namespace, role)
+    return listOf(
+      await servers.command('ZREVRANGEBYSCORE', index, [index, '+inf', nowMs, 'LIMIT', 0, request.limit]),
+    ).map(textOf)
+  }
   const ids =
-    request.id === null ? listOf(await servers.command('ZREVRANGEBYSCORE', index, range)).map(textOf) : [request.id]
-  const reads = ids.map(async (id) => {
-    const state = optionalText(await servers.command('GET', index, [namedLimitKey(namespace, id)]))
+    request.id === null ? (await Promise.all([Key.limit_index, Key.named_limits].map(lastIn))).flat() : [request.id]
+  const reads = [...new Set(ids)].slice(0, request.limit).map(async (id) => {
+    const key = namedLimitKey(namespace, id)
+    const state = optionalText(await servers.command('GET', key, [key]))
     return state === null ? [] : [{ id, state }]
   })
   return { records: (await Promise.all(reads)).flat(), nowMs }

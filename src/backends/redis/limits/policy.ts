@@ -113,7 +113,7 @@ const REASONS: readonly ThrottleReason[] = [
   'ENQUEUE_RATE_EXCEEDED',
 ]
 
-async function readUsage(session: RedisSession, queue: string): Promise<QueueUsage> {
+export async function readUsage(session: RedisSession, queue: string): Promise<QueueUsage> {
   const reply = listOf(await session.run('queue_usage', queue, [FULL_KEYS_MAX]))
   const [inFlight, parked, tokens, enqueueTokens, fullKeys, ...counts] = reply
   return {

@@ -5,7 +5,7 @@ import { Key, Meta, StreamMeta } from '../../../lua/key-map/keys.ts'
 import { Closed, Score } from '../../../lua/key-map/records.ts'
 import { loadScript } from '../../../lua/loader.ts'
 import { type MoveMark, moveTakenOver } from '../../mover.ts'
-import { namedLimitKey, QueueKeys } from '../key.ts'
+import { limitWaitersKey, namedLimitKey, QueueKeys } from '../key.ts'
 import { optionalText } from '../reply.ts'
 import { BATCH } from '../session.ts'
 import type { RedisStore } from '../store.ts'
@@ -63,7 +63,9 @@ export class Closure {
     const { shared, store } = this
     for await (const page of shared.members(Key.move_slots))
       for (const [name] of page) await this.clearSlot(fence, new Slot(store.session, name))
-    await this.unlinkListed(fence, shared, Key.named_limits, (id) => namedLimitKey(store.session.namespace, id))
+    for (const index of [Key.named_limits, Key.limit_index])
+      for (const keyOf of [namedLimitKey, limitWaitersKey])
+        await this.unlinkListed(fence, shared, index, (id) => keyOf(store.session.namespace, id))
     for (const role of CLEARED_ROLES) if (!BLOCKED_ROLES.includes(role)) shared.write('UNLINK', shared.key(role))
     await shared.save(fence, this.writeWhenFull)
     store.session.forgetTopics()

@@ -8,7 +8,7 @@ export const KEY_FATES = {
     'meta', 'topic_meta', 'definitions', 'runs', 'failures', 'retry_settings', 'history', 'outputs', 'progress', 'logs',
     'steps', 'scheduled', 'retrying', 'job_expiry', 'output_expiry', 'archive_bucket', 'dedupe', 'key_state',
     'parents', 'children', 'blocked_children', 'pending_parents', 'sequence_positions', 'entities', 'placements',
-    'streams', 'events', 'positions', 'closed_feed', 'closed_streams', 'schedules', 'named_limit',
+    'streams', 'events', 'positions', 'closed_feed', 'closed_streams', 'schedules', 'named_limit', 'limit_waiters',
   ],
   /** The import, or the target's maintenance, builds them from those records. */
   derived: [
@@ -16,7 +16,7 @@ export const KEY_FATES = {
     'idempotency_owners', 'idempotency_keys', 'concurrency_keys', 'throttles', 'key_order', 'key_expiry', 'key_settings',
     'pending_notifications', 'pinned_parents', 'parent_polls', 'released_children',
     'sequences', 'sequence_history', 'entity_index', 'partition_queues', 'heads',
-    'topics', 'dependency_queues', 'schedule_ids', 'schedule_checks', 'named_limits', 'closed_step_index',
+    'topics', 'dependency_queues', 'schedule_ids', 'schedule_checks', 'named_limits', 'closed_step_index', 'limit_index',
   ],
   /** The source must have emptied them. */
   flushed: ['leases', 'outbox', 'feed', 'schedule_jobs', 'closed_schedule_jobs'],

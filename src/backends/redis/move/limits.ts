@@ -3,6 +3,7 @@ import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key, Meta } from '../../../lua/key-map/keys.ts'
 import { KeyOrder, Limits, Score, Time } from '../../../lua/key-map/records.ts'
 import type { MovedBucket, MovedKey, MovedQueue, MoveRecords, Pause, RateLimit } from '../../protocol/index.ts'
+import { hasWaiters, parseLimitState } from '../../shared/limit-record.ts'
 import { parseOverride } from '../limits/keys.ts'
 import { POLICY_FIELDS, parseEnqueueRate, parseLimits } from '../limits/policy.ts'
 import { parseNumbers, parsePauseNote, rateArgument, toRateLimit } from '../limits/settings.ts'
@@ -103,17 +104,28 @@ export function importKey(slot: Slot, { key, override, pause, bucket }: MovedKey
 }
 
 export async function* exportLimits(shared: Slot): AsyncGenerator<readonly MoveRecords['limit'][]> {
-  for await (const page of shared.members(Key.named_limits)) {
-    const reads = page.map(async ([id, expiresAt]) => {
-      const state = optionalText(await shared.read('GET', `${Key.named_limit}:${id}`))
-      return state === null ? [] : [{ id, state, expiresAt }]
-    })
-    yield (await Promise.all(reads)).flat()
-  }
+  for (const index of [Key.named_limits, Key.limit_index])
+    for await (const page of shared.members(index)) {
+      const reads = page.map(async ([id, expiresAt]) => {
+        const isExported = index === Key.limit_index && (await shared.read('ZSCORE', Key.named_limits, id)) !== null
+        return isExported ? [] : readLimit(shared, id, expiresAt)
+      })
+      yield (await Promise.all(reads)).flat()
+    }
 }
 
-export function importLimit(shared: Slot, { id, state, expiresAt }: MoveRecords['limit']): void {
-  // The index comes first, so that clearing finds the record after a crash.
-  shared.add(Key.named_limits, expiresAt, id)
-  shared.write('SET', shared.key(`${Key.named_limit}:${id}`), state, 'PXAT', expiresAt)
+async function readLimit(shared: Slot, id: string, expiresAt: number): Promise<readonly MoveRecords['limit'][]> {
+  const state = optionalText(await shared.read('GET', `${Key.named_limit}:${id}`))
+  if (state === null) return []
+  if (!hasWaiters(parseLimitState(state))) return [{ id, state, expiresAt }]
+  const entries: string[] = []
+  for await (const page of shared.members(`${Key.limit_waiters}:${id}`)) entries.push(...page.map(([entry]) => entry))
+  return [{ id, state, expiresAt, entries }]
+}
+
+export function importLimit(shared: Slot, { id, state, expiresAt, entries = [] }: MoveRecords['limit']): void {
+  // The indexes come first, so that clearing finds the record after a crash.
+  for (const index of [Key.named_limits, Key.limit_index]) shared.add(index, expiresAt, id)
+  shared.write('SET', shared.key(`${Key.named_limit}:${id}`), state)
+  for (const entry of entries) shared.add(`${Key.limit_waiters}:${id}`, Score.LEXICAL, entry)
 }

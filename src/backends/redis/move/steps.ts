@@ -2,6 +2,7 @@
 import { Key, StepField } from '../../../lua/key-map/keys.ts'
 import { StepHeader } from '../../../lua/key-map/records.ts'
 import type { JobSteps, MovedJob, StoredCheckpoint } from '../../protocol/index.ts'
+import { NEVER } from '../jobs/definition.ts'
 import { parseJson } from '../jobs/record.ts'
 import { replays as readReplays, steps as readSteps } from '../steps/checkpoints.ts'
 import { valueArgument } from '../value-argument.ts'
@@ -60,5 +61,6 @@ export function importSteps(slot: Slot, id: string, job: MovedJob, sweepAt: numb
     ...replays.map((replay) => (StepHeader.REPLAY_PREFIX + replay).repeat(2)),
   ]
   slot.set(Key.steps, StepField.HEADER + id, header.join(''))
-  slot.add(Key.closed_step_index, sweepAt, id)
+  // NEVER marks a replayed dead letter (see count_replayed.lua).
+  slot.add(Key.closed_step_index, job.state === 'dlq' && replays.length > 0 ? NEVER : sweepAt, id)
 }

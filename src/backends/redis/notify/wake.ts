@@ -8,7 +8,7 @@
  * States: inactive (no worker is idle), waiting (one blocking pop for the queues of idle workers), and backing off
  * (the pop failed).
  */
-import type { TimerHandle } from '../../../core/clock.ts'
+import { succeedsWithin, type TimerHandle } from '../../../core/clock.ts'
 import { nonce, type TimeAndRandom } from '../../../core/random.ts'
 import type { LuaScript } from '../../../lua/script.ts'
 import type { HintListener, HintSubscription, PeerGroup } from '../../backend.ts'
@@ -18,6 +18,7 @@ import { backOffMs } from '../connection/wiring.ts'
 import { partitionWakeKey, queueOfWakeKey, wakeKey, wakeSignalKey } from '../key.ts'
 import { numberOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
+import { RedisLookout } from './lookout.ts'
 import { OwnerWake } from './owner-wake.ts'
 
 /**
@@ -36,6 +37,7 @@ const NO_WAITER_TOKENS = 2
 const PUSH_INTERVAL_MS = 20
 /** A worker with more queues than this clears all their tokens at once after popping this many individually. */
 const BULK_CLEAR_THRESHOLD = 32
+const FLUSH_MS = 1_000
 
 interface Subscriber {
   readonly queues: ReadonlySet<string>
@@ -45,6 +47,7 @@ interface Subscriber {
   /** The number of tokens popped for this subscriber. */
   tokens: number
   group?: PeerGroup
+  lookout?: RedisLookout
   /** The wake lists of the topic partitions that the worker owns. */
   partitionLists?: readonly string[]
 }
@@ -67,6 +70,11 @@ export class Wake implements QueueListener {
   /** Pushes a token. The script is flagged as not writing, so that it does not wait for replicas. */
   private readonly pushScript: LuaScript
   private readonly owners: OwnerWake
+  /** The queues whose last wake-up reached only this process, although it may concern the jobs of another service. */
+  private readonly unshared = new Set<string>()
+  private readonly pendingPushes = new Set<Promise<unknown>>()
+  private pop: Promise<void> | undefined
+  private hasHandedOver = false
   private isClosed = false
   private failures = 0
   /** Set once a hosted server has refused a pop with too many lists. Polls then cover the remaining queues. */
@@ -96,7 +104,7 @@ export class Wake implements QueueListener {
   /** Wakes one worker, preferably a local one. For a topic it broadcasts, because the partition's owner is unknown. */
   ready(queue: string): void {
     const isWoken = this.wakeLocal(queue)
-    if (this.options.session.isTopic(queue)) void this.broadcast(queue)
+    if (this.options.session.isTopic(queue)) this.track(this.broadcast(queue))
     else if (!isWoken) this.push(queue)
   }
 
@@ -104,7 +112,7 @@ export class Wake implements QueueListener {
     // An idle worker may have only one free slot, so it stands for only one partition.
     const local = partitions.find((partition) => this.wakeLocalOwner(topic, partition))
     const others = partitions.filter((partition) => partition !== local)
-    void this.owners.wake(topic, others)
+    this.track(this.owners.wake(topic, others))
   }
 
   private wakeLocalOwner(topic: string, partition: number): boolean {
@@ -154,10 +162,28 @@ export class Wake implements QueueListener {
     const [only, ...more] = [...this.subscribers].filter(({ queues }) => queues.has(queue))
     const isKnown = more.length === 0 && !this.options.session.isTopic(queue)
     const others = isKnown ? (only?.group?.othersIn(queue) ?? []) : []
-    for (const name of others) this.pushExpiring(this.listOfGroup(name), 1)
+    this.wakeGroups(others)
+    this.unshared.delete(queue)
     // The worker may have the handler, but no resources for it.
     if (only?.group?.canStandIn() === false) this.pushExpiring(this.listOfGroup(only.group.name), 1)
     if (others.length === 0) for (let woken = 0; woken < BROADCAST_WAKES; woken += 1) this.push(queue)
+  }
+
+  otherTypesWait(queue: string, hasFreedLimit: boolean): void {
+    if (!this.unshared.delete(queue) && !hasFreedLimit) return
+    const serving = [...this.subscribers].filter(({ queues }) => queues.has(queue))
+    this.wakeGroups(serving.flatMap(({ group }) => group?.knownOthersIn(queue) ?? []))
+  }
+
+  /** The worker's own group gets a token even if it seems empty, because a peer may have just started. */
+  private handOver({ group, queues }: Subscriber): void {
+    this.hasHandedOver = true
+    if (group !== undefined)
+      this.wakeGroups([group.name, ...[...queues].flatMap((queue) => group.knownOthersIn(queue))])
+  }
+
+  private wakeGroups(names: readonly string[]): void {
+    for (const name of new Set(names)) this.pushExpiring(this.listOfGroup(name), 1)
   }
 
   private listOfGroup(name: string): string {
@@ -177,15 +203,21 @@ export class Wake implements QueueListener {
   private wakeLocal(queue: string): boolean {
     const idle = this.idleIn(queue)
     const woken = this.options.session.isTopic(queue) ? idle : idle.slice(0, 1)
+    if (woken.length > 0) this.unshared.add(queue)
     for (const { listener } of woken) listener(queue)
     return woken.length > 0
   }
 
   private push(queue: string): void {
     const { session } = this.options
-    session.servers.run(this.pushScript, [wakeKey(session.namespace, queue)], [TOKENS_MAX]).catch(() => {
-      // Idle workers find the work by polling.
-    })
+    this.track(session.servers.run(this.pushScript, [wakeKey(session.namespace, queue)], [TOKENS_MAX]))
+  }
+
+  /** Errors are ignored, because pops end at their timeout, and workers poll. */
+  private track(push: Promise<unknown>): void {
+    const forget = (): boolean => this.pendingPushes.delete(push)
+    this.pendingPushes.add(push)
+    push.then(forget, forget)
   }
 
   subscribe(queues: readonly string[], listener: HintListener): HintSubscription {
@@ -208,8 +240,17 @@ export class Wake implements QueueListener {
       announcesEveryJob: queues.length < KEYS_AND_ARGUMENTS_MAX,
       joinGroup: (group) => {
         subscriber.group = group
+        subscriber.lookout = new RedisLookout(
+          servers,
+          this.listOfGroup(`${group.name}-lookout`),
+          nonce(this.options.random),
+        )
         return (count) => this.pushExpiring(this.listOfGroup(group.name), count)
       },
+      get lookout() {
+        return subscriber.lookout
+      },
+      handOver: () => this.handOver(subscriber),
       get isReliable() {
         return servers.isWaiting || isRearming()
       },
@@ -238,7 +279,7 @@ export class Wake implements QueueListener {
       ...idle.flatMap(({ lists, partitionLists = [] }) => [lists, partitionLists]),
     )
     const lists = idle.length === 1 ? allLists : [...new Set(allLists)]
-    session.servers.pop(this.limitsLists ? lists.slice(0, KEYS_AND_ARGUMENTS_MAX) : lists, WAIT_MS).then(
+    this.pop = session.servers.pop(this.limitsLists ? lists.slice(0, KEYS_AND_ARGUMENTS_MAX) : lists, WAIT_MS).then(
       (popped) => this.onPopped(popped === null || popped.list === this.wakeSignal ? null : popped.list),
       (error: unknown) => {
         this.limitsLists ||= lists.length > KEYS_AND_ARGUMENTS_MAX && replyWordOf(error) === 'ERR'
@@ -257,9 +298,7 @@ export class Wake implements QueueListener {
   private pushExpiring(list: string, count: number): void {
     const { servers } = this.options.session
     const pushes = Array.from({ length: count }, () => servers.run(this.pushScript, [list], [count]))
-    Promise.all([...pushes, servers.command('PEXPIRE', list, [list, 2 * WAIT_MS])]).catch(() => {
-      // Pops still end at their timeout, and workers poll.
-    })
+    this.track(Promise.all([...pushes, servers.command('PEXPIRE', list, [list, 2 * WAIT_MS])]))
   }
 
   private onGroupToken(list: string): void {
@@ -322,6 +361,19 @@ export class Wake implements QueueListener {
     this.wait()
   }
 
+  /** Waits for the tokens that closing the connections would lose: those being pushed, and one that the pop may take. */
+  async flush(): Promise<void> {
+    const { session, timers } = this.options
+    const endsPop = this.hasHandedOver && this.popSubscribers !== null && session.servers.isWaiting
+    if (endsPop) this.interrupt()
+    else if (this.pendingPushes.size === 0) return
+    const drain = async (): Promise<void> => {
+      if (endsPop) await this.pop
+      while (this.pendingPushes.size > 0) await Promise.allSettled(this.pendingPushes)
+    }
+    await succeedsWithin(drain(), FLUSH_MS, timers)
+  }
+
   close(): void {
     this.isClosed = true
     this.options.timers.clear(this.timer)
@@ -347,4 +399,6 @@ export interface QueueListener {
   workRemains(queue: string, isClaimed: boolean): void
   /** The worker that was woken cannot run the job, but other workers may be able to. */
   wakeOthers(queue: string): void
+  /** A claim saw parked job types. `hasFreedLimit` is true if the call also ended attempts under a limit. */
+  otherTypesWait?(queue: string, hasFreedLimit: boolean): void
 }

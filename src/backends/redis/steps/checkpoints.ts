@@ -5,7 +5,8 @@
 
 import type { JobDefinition, JobId, Payload } from '../../../core/job.ts'
 import { SignalCode } from '../../../lua/key-map/codes.ts'
-import { ValueKind } from '../../../lua/key-map/records.ts'
+import { Key, StepField } from '../../../lua/key-map/keys.ts'
+import { StepHeader, ValueKind } from '../../../lua/key-map/records.ts'
 import {
   inheritedSignal,
   type JobSteps,
@@ -26,8 +27,18 @@ import { unlessCorrupt } from '../jobs/control.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { parseJson } from '../jobs/record.ts'
 import { states, stepArguments, stepBytes } from '../jobs/update.ts'
-import { bufferOf, decodeLetter, hasMissing, hasMissingEntry, listOf, numberOf, storedValue, textOf } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, type RedisSession, splitJobId } from '../session.ts'
+import {
+  bufferOf,
+  decodeLetter,
+  hasMissing,
+  hasMissingEntry,
+  listOf,
+  numberOf,
+  optionalText,
+  storedValue,
+  textOf,
+} from '../reply.ts'
+import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession, splitJobId } from '../session.ts'
 import { valueArgument } from '../value-argument.ts'
 
 export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
@@ -154,19 +165,38 @@ async function readFinished(
   key = '',
 ): Promise<{ readonly replayIds: readonly JobId[]; readonly isDuplicate: boolean }> {
   const [isDuplicate, entries] = listOf(await session.run('signal_finished', queue, [idInQueue, key]))
-  const listed = listOf(entries).map(textOf)
+  return { replayIds: await storedReplays(session, listOf(entries).map(textOf)), isDuplicate: isDuplicate === 1 }
+}
+
+async function storedReplays(session: RedisSession, listed: readonly JobId[]): Promise<readonly JobId[]> {
   // A replay that is listed only once may never have been stored (see `signal_forward.lua`).
   const unconfirmed = listed.filter((id) => listed.indexOf(id) === listed.lastIndexOf(id))
   const found = (await states(session, { ids: unconfirmed })).states
   const missing = unconfirmed.filter((_, index) => found[index] === null)
-  return { replayIds: [...new Set(listed)].filter((id) => !missing.includes(id)), isDuplicate: isDuplicate === 1 }
+  return [...new Set(listed)].filter((id) => !missing.includes(id))
 }
 
 export async function replays(session: RedisSession, { ids }: Request<'job.replays'>): Promise<Reply<'job.replays'>> {
-  const reads = ids
-    .map(splitJobId)
-    .map(async (job) => (job === null ? [] : (await readFinished(session, job)).replayIds))
+  const batching = { idOf: (id: JobId) => id, maxItems: BATCH.reads, fallback: '' }
+  const headers = await mapInBatches(ids, batching, async (queue, chunk) => {
+    const key = session.keys(queue).key(Key.steps)
+    const fields = chunk.map(({ idInQueue }) => StepField.HEADER + idInQueue)
+    return listOf(await session.servers.command('HMGET', key, [key, ...fields])).map((text) => optionalText(text) ?? '')
+  })
+  const reads = headers.map((header) =>
+    header.startsWith(StepHeader.DELETED_PREFIX)
+      ? []
+      : storedReplays(session, header.split(StepHeader.REPLAY_PREFIX).slice(1)),
+  )
   return { replays: await Promise.all(reads) }
+}
+
+export async function linkReplays(
+  session: RedisSession,
+  { links }: Request<'job.linkReplays'>,
+): Promise<Reply<'job.linkReplays'>> {
+  await Promise.all(links.map(({ source, replay }) => listUnderSource(session, { id: replay, replayOf: source }, 2)))
+  return {}
 }
 
 async function signalFinished(
@@ -239,7 +269,11 @@ async function inherit(session: RedisSession, { queue, idInQueue }: JobAddress, 
 }
 
 /** Returns the signal count of the source, or -1 if there is no source. */
-async function listUnderSource(session: RedisSession, { id, replayOf }: JobDefinition, times: 1 | 2): Promise<number> {
+async function listUnderSource(
+  session: RedisSession,
+  { id, replayOf }: Pick<JobDefinition, 'id' | 'replayOf'>,
+  times: 1 | 2,
+): Promise<number> {
   const source = replayOf === null ? null : splitJobId(replayOf)
   if (source === null) return -1
   const args = [source.idInQueue, id, times]

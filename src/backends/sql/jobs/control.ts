@@ -4,8 +4,8 @@ import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, FinishedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { atomically, byId, type Plan, read, unwrittenItems, write, writtenItems } from '../plan.ts'
-import { wake } from '../steps/checkpoints.ts'
+import { atomically, byId, type Plan, read, write, writtenItems } from '../plan.ts'
+import { type LockedRow, wake } from '../steps/checkpoints.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 
@@ -83,16 +83,27 @@ function cancellationFinish({ id, state, token }: FoundRow, { retentionMs, dead 
   return { ...jobFinish, to: 'cancelled', attempt: isRunning ? { outcome: 'cancelled', failure } : null }
 }
 
-export function* promote({ ids }: Request<'job.promote'>): Plan<Reply<'job.promote'>> {
+/** Locks the jobs, so that none can start to wait before it is promoted. */
+function* withoutSuspended(ids: readonly JobId[]): Plan<readonly JobId[]> {
+  const jobs = yield* read<LockedRow & { readonly lease_epoch: number }>('job_lock', byId(ids))
+  return jobs.filter(({ state, lease_epoch }) => state !== 'scheduled' || lease_epoch === 0).map(({ id }) => id)
+}
+
+export function* promote({ ids, keepsWaits, releasedBy }: Request<'job.promote'>): Plan<Reply<'job.promote'>> {
+  if (releasedBy !== undefined) {
+    const rows = ids.map((id, index) => ({ id, epoch: releasedBy[index] }))
+    const { written } = yield* write('job_promote_released', rows)
+    return { outcomes: written.map((isWritten) => (isWritten ? 'promoted' : 'invalid_state')) }
+  }
   const distinctIds = [...new Set(ids)]
-  const outcome = yield* atomically(function* () {
-    yield* wake(distinctIds)
-    return yield* write('job_promote', byId(distinctIds))
+  const promotedIds = yield* atomically(function* () {
+    if (!keepsWaits) yield* wake(distinctIds)
+    const candidates = keepsWaits ? yield* withoutSuspended(distinctIds) : distinctIds
+    return new Set(writtenItems(candidates, yield* write('job_promote', byId(candidates))))
   })
-  const unpromotedIds = unwrittenItems(distinctIds, outcome)
+  const unpromotedIds = distinctIds.filter((id) => !promotedIds.has(id))
   const existingIds = new Set((yield* read<FoundRow>('job_find', byId(unpromotedIds))).map(({ id }) => id))
   // A duplicate id finds the job already promoted.
-  const promotedIds = new Set(distinctIds.filter((id) => !unpromotedIds.includes(id)))
   const outcomes = ids.map((id): PromoteOutcome => {
     if (promotedIds.delete(id)) return 'promoted'
     return existingIds.has(id) || !unpromotedIds.includes(id) ? 'invalid_state' : 'not_found'

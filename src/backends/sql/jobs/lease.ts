@@ -14,7 +14,8 @@ import type {
 import { queueOf } from '../../shared/retention.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
-import { atomically, change, type Plan, read, unwrittenItems, write } from '../plan.ts'
+import { dueNamedLimits } from '../limits/named-limits.ts'
+import { atomically, change, defer, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import { idOf, resultsUnlessLocked } from '../skip-locked.ts'
 import { type AppliedAcks, applyAcks } from './ack.ts'
 import { CLAIM_COLUMN, type ClaimRow, type JobRow, readLeased } from './row.ts'
@@ -52,6 +53,7 @@ export function* reap({ decisions, limit, skipLocked }: Request<'lease.reap'>): 
     return applied.ackResults
   }
   const ackResults = yield* resultsUnlessLocked({ task: 'recover', items: decisions, keyOf: idOf, plan })
+  const dueLimits = yield* defer(dueNamedLimits())
   const rows = yield* read<ExpiredRow>('lease_expired', [{ limit, skips_locked: Number(skipLocked === true) }])
   // The reaper acts with the worker's token, so `alreadyApplied` may mean that the worker's own ack came first. This
   // call did not reap the job in that case, and reports the lease as lost.
@@ -60,6 +62,7 @@ export function* reap({ decisions, limit, skipLocked }: Request<'lease.reap'>): 
     expired: rows.map(readExpired),
     ...finishedParentsField(finishedParents),
     ...((yield* areDependenciesDue()) && { dependenciesDue: true }),
+    ...(yield* dueLimits),
   }
 }
 

@@ -1,5 +1,6 @@
 /** Queue statistics: the number of jobs in each state, and how long the oldest ready job has been waiting. */
 import { JOB_STATES, type JobState } from '../../../core/job.ts'
+import { replayedField } from '../../../core/replayed.ts'
 import type { DueCounts, QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
 import { type Plan, read } from '../plan.ts'
@@ -21,7 +22,12 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
   const maxCount = atMost === undefined ? Number.MAX_SAFE_INTEGER : atMost + 1
   const oldestAgeByQueue = new Map<string, number>()
   const dueByQueue = new Map<string, DueCounts>()
+  const replayedByQueue = new Map<string, number>()
   for (const { queue, state, jobs, oldest_ms, due } of yield* countRows(queues, maxCount)) {
+    if (state === 'replayed') {
+      replayedByQueue.set(queue, jobs)
+      continue
+    }
     const stateCounts = countsByQueue.get(queue) ?? noJobs()
     countsByQueue.set(queue, stateCounts)
     stateCounts[readState(state, queue)] += jobs
@@ -39,7 +45,14 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
   }
   const queueStats = [...countsByQueue].map(([queue, stateCounts]): QueueStats => {
     const oldestReadyMs = oldestAgeByQueue.get(queue) ?? null
-    return { queue, paused: paused.has(queue), counts: stateCounts, ...dueField(dueByQueue.get(queue)), oldestReadyMs }
+    return {
+      queue,
+      paused: paused.has(queue),
+      counts: stateCounts,
+      ...dueField(dueByQueue.get(queue)),
+      ...replayedField(replayedByQueue.get(queue)),
+      oldestReadyMs,
+    }
   })
   return { queues: queueStats.sort((a, b) => (a.queue < b.queue ? -1 : 1)) }
 }

@@ -11,8 +11,8 @@ import type {
 } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 
-/** The longest time between two polls of an idle worker with default settings. */
-const POLL_GAP_MS = 2_500
+/** A job with a longer delay can wait for `DeferredWakes`. */
+const SOON_MS = 2_500
 const ANY_QUEUE: readonly null[] = [null]
 
 export function queuesToWake<T extends MessageType>(
@@ -38,7 +38,11 @@ function queuesWithNewWork<T extends MessageType>(
   reply: Reply<T>,
 ): readonly (string | null)[] {
   if ('jobs' in request) return enqueuedQueues(request, reply as Reply<'job.enqueue'>)
-  if (type === 'job.promote' || type === 'job.signal' || type === 'job.edit') return ANY_QUEUE
+  if (type === 'job.ackAndClaim') return queuesOfEffects(request as Request<'job.ackAndClaim'>)
+  if (type === 'job.promote') return [...new Set((request as Request<'job.promote'>).ids.map(queueOf))]
+  if (type === 'job.signal')
+    return [...new Set((request as Request<'job.signal'>).signals.map(({ id }) => queueOf(id)))]
+  if (type === 'job.edit') return [queueOf((request as Request<'job.edit'>).id)]
   if (type === 'schedule.change')
     return firedQueues(request as Request<'schedule.change'>, reply as Reply<'schedule.change'>)
   if (type === 'dependency.notify')
@@ -53,6 +57,15 @@ function queuesWithNewWork<T extends MessageType>(
     return changes.some(mayUnblock) ? [queue] : []
   }
   return []
+}
+
+/** Returns the other queues into which completions have enqueued jobs. A worker claims from its own queues next. */
+function queuesOfEffects({ acks, claims }: Request<'job.ackAndClaim'>): readonly string[] {
+  const queues = new Set<string>()
+  for (const ack of acks)
+    if (ack.kind === 'complete' && ack.effects !== undefined)
+      for (const { queue } of ack.effects.jobs) queues.add(queue)
+  return [...queues].filter((queue) => claims[0]?.queues.includes(queue) !== true)
 }
 
 /** A job that maintenance has dead-lettered may have been the head of a sequence. */
@@ -74,13 +87,13 @@ function queuesOfNotifiedChildren(
 }
 
 /**
- * Returns true if the enqueue created a job that may be due before the next poll. A debounced enqueue also counts,
+ * Returns true if the enqueue created a job that may be due soon. A debounced enqueue also counts,
  * because it can move an existing job.
  */
 export function wakesWorkers({ deduplication, runAt, delayMs }: JobDefinition, result: EnqueueResult): boolean {
   if (result.outcome !== 'created' && result.outcome !== 'deduplicated') return false
   if (deduplication?.kind === 'debounce') return result.state === 'queued' || result.state === 'scheduled'
-  const mayBeDueSoon = result.state === 'scheduled' && (runAt !== null || delayMs < POLL_GAP_MS)
+  const mayBeDueSoon = result.state === 'scheduled' && (runAt !== null || delayMs < SOON_MS)
   return result.outcome === 'created' && (result.state === 'queued' || mayBeDueSoon)
 }
 

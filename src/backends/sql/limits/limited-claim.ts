@@ -11,6 +11,7 @@ import type { Throttle, ThrottleReason } from '../../protocol/index.ts'
 import { NEVER } from '../../shared/key-flow.ts'
 import {
   allowanceOf,
+  type ClaimOutcome,
   limitsClaims,
   mayClaimMore,
   nextTokenInMs,
@@ -83,7 +84,7 @@ export function* claimLimited(queueClaim: QueueClaim, lease: Lease): Plan<QueueC
   return {
     jobs,
     more: hasDueBacklog || mayClaimMore(allowance, outcome),
-    throttle: reason === null ? null : yield* recordThrottle(reason, index.row, wakeAt),
+    throttle: reason === null ? null : yield* recordThrottle(reason, index.row, outcome, wakeAt),
     isLimited: hasLimits,
     isForOthers,
     hasDueBacklog,
@@ -101,10 +102,15 @@ function* readStatus(index: KeyIndex): Plan<KeyStatus> {
 }
 
 /** Counts a throttled claim, and tells the worker when to try again. `wakeAt` is when the first key unblocks. */
-export function* recordThrottle(reason: ThrottleReason, row: QueueRow, wakeAt: number | null = null): Plan<Throttle> {
+export function* recordThrottle(
+  reason: ThrottleReason,
+  row: QueueRow,
+  { granted, requested }: ClaimOutcome,
+  wakeAt: number | null = null,
+): Plan<Throttle> {
   const { rate } = storedLimits(row, undefined)
   const { queue, now } = row
-  yield* change('throttle_add', [{ queue, reason, count: 1 }])
+  if (granted < requested) yield* change('throttle_add', [{ queue, reason, count: 1 }])
   let inMs: number | null = null
   if (reason === 'RATE_EXCEEDED' && rate !== null) inMs = nextTokenInMs(rate, storedBucket(row), now)
   if (reason === 'KEY_LIMIT_EXCEEDED' && wakeAt !== null && wakeAt !== NEVER) inMs = Math.max(0, wakeAt - now)

@@ -2,8 +2,10 @@
  * The `Mover` of both SQL backends. It reads and writes whole rows with SQL that both dialects accept, so it needs no
  * named statements, and a process that never moves a store does not load it.
  */
-import type { Mover } from '../../mover.ts'
+import { batchesOf } from '../../../core/values/chunks.ts'
+import { MOVE_PAGE, type Mover } from '../../mover.ts'
 import type { ExportedKind, MoveKind, MoveRecords } from '../../protocol/index.ts'
+import { hasWaiters, parseLimitState } from '../../shared/limit-record.ts'
 import type { Row } from '../plan.ts'
 import { clear } from './clear.ts'
 import { exportJobs } from './export-jobs.ts'
@@ -24,7 +26,37 @@ const LIMITS_PER_PAGE = 100
 
 async function* exportLimits(db: Reader): AsyncGenerator<readonly MoveRecords['limit'][]> {
   const pages = scan<{ id: string; state: string; expires_at: number }>(db, 'named_limit', ['id'], LIMITS_PER_PAGE)
-  for await (const rows of pages) yield rows.map(({ id, state, expires_at }) => ({ id, state, expiresAt: expires_at }))
+  for await (const rows of pages) {
+    const limits: MoveRecords['limit'][] = []
+    for (const { id, state, expires_at: expiresAt } of rows)
+      limits.push({
+        id,
+        state,
+        expiresAt,
+        ...(hasWaiters(parseLimitState(state)) && { entries: await readEntries(db, id) }),
+      })
+    yield limits
+  }
+}
+
+async function readEntries(db: Reader, id: string): Promise<readonly string[]> {
+  const text = `SELECT entry FROM holdfast.limit_waiter
+    WHERE namespace_id = :ns AND id = ? AND entry > ? ORDER BY entry LIMIT ${MOVE_PAGE.records}`
+  const entries: string[] = []
+  for (;;) {
+    const rows = await db.query<{ entry: string }>(text, [id, entries.at(-1) ?? ''])
+    entries.push(...rows.map(({ entry }) => entry))
+    if (rows.length < MOVE_PAGE.records) return entries
+  }
+}
+
+async function importLimits(db: Writer, limits: readonly MoveRecords['limit'][]): Promise<void> {
+  await db.insert(
+    'named_limit',
+    limits.map(({ id, state, expiresAt }) => ({ id, state, expires_at: expiresAt })),
+  )
+  const rows = limits.flatMap(({ id, entries = [] }) => entries.map((entry) => ({ id, entry })))
+  for (const batch of batchesOf(rows, MOVE_PAGE.records)) await db.insert('limit_waiter', batch)
 }
 
 const EXPORTS: { readonly [Kind in ExportedKind]: (db: Reader) => AsyncIterable<readonly MoveRecords[Kind][]> } = {
@@ -45,7 +77,7 @@ const into =
     db.insert(table, records.map(toRow))
 
 const IMPORTS: { readonly [Kind in MoveKind]: Import<MoveRecords[Kind]> } = {
-  limit: into('named_limit', (limit) => ({ ...limit, expires_at: limit.expiresAt })),
+  limit: importLimits,
   queue: importQueues,
   key: importKeys,
   job: importJobs,

@@ -7,11 +7,12 @@ export type Dialect = 'sqlite' | 'postgres'
 interface TableRole {
   /**
    * - `moved`: records carry its data, and a closed namespace rejects writes to it.
+   * - `attached`: its rows move with a row of a moved table, and change only together with that row.
    * - `derived`: the import builds it from the jobs.
    * - `flushed`: it is empty before the copy starts.
    * - `transient`: the target starts without its rows.
    */
-  readonly fate: 'moved' | 'derived' | 'flushed' | 'transient'
+  readonly fate: 'moved' | 'attached' | 'derived' | 'flushed' | 'transient'
   /** The row through which a row belongs to its namespace. Absent if both dialects have `namespace_id`. */
   readonly owner?: 'job' | 'stream' | 'partition'
   readonly only?: Dialect
@@ -30,6 +31,7 @@ const TABLES = {
   queue_policy: { fate: 'moved' },
   enqueue_limiter: { fate: 'moved' },
   key_state: { fate: 'moved' },
+  limit_waiter: { fate: 'attached' },
   named_limit: { fate: 'moved' },
   topic: { fate: 'moved' },
   child: { fate: 'moved' },

@@ -50,16 +50,19 @@ export function* continueSources(jobs: readonly JobDefinition[]): Plan<void> {
   const links = jobs.flatMap((job) =>
     job.steps === undefined || job.replayOf === null ? [] : [{ job, source: job.replayOf }],
   )
-  yield* change(
-    'signal_forward',
-    links.map(({ job, source }) => ({ id: source, key: REPLAY_KEY + job.id })),
-  )
+  yield* linkReplays({ links: links.map(({ job, source }) => ({ source, replay: job.id })) })
   for (const { id, signals = [] } of jobs) for (const signal of signals) yield* storeSignal({ id, ...signal })
   // The sources are locked now. A signal was either kept before this read, or will be forwarded.
   const kept = yield* readSignals(links.map(({ source }) => source))
   for (const [index, { job }] of links.entries())
     for (const signal of signalsAfter(job.signalsSeen, kept[index]?.signals))
       yield* storeSignal({ id: job.id, ...signal })
+}
+
+export function* linkReplays({ links }: Request<'job.linkReplays'>): Plan<Reply<'job.linkReplays'>> {
+  const rows = links.map(({ source, replay }) => ({ id: source, key: REPLAY_KEY + replay }))
+  yield* change('signal_forward', rows)
+  return {}
 }
 
 function* readSignals(ids: readonly JobId[]): Plan<readonly (JobSteps | null)[]> {

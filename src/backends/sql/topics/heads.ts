@@ -93,7 +93,7 @@ export function* claimHeads(
   const { debt, at } = limits.rate === null ? bucket : takeTokens(limits.rate, bucket, topic.now, jobs.length)
   const row = { ...policy, rate_debt: debt, rate_at: at, now: topic.now }
   if (limits.rate !== null && jobs.length > 0) yield* change('queue_advance', [row])
-  return { jobs, more, throttle: reason && (yield* recordThrottle(reason, row)) }
+  return { jobs, more, throttle: reason && (yield* recordThrottle(reason, row, outcome)) }
 }
 
 /** Returns the heads of these partitions that may start. Completes a repartition if the old partitions have drained. */

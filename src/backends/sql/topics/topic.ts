@@ -42,7 +42,7 @@ function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
   const counts = yield* read<{ state: string; jobs: number }>('stats_count', [
     { queues_json: JSON.stringify([queue]), limit: 1 },
   ])
-  if (counts.some(({ state, jobs }) => jobs > 0 && !isTerminal(readState(state, queue)))) return
+  if (counts.some(({ state, jobs }) => jobs > 0 && state !== 'replayed' && !isTerminal(readState(state, queue)))) return
   yield* change('topic_add', [{ queue, partitions }])
   // Closes the queue to jobs that are not addressed to a topic.
   yield* change('topic_close', [{ queue }])

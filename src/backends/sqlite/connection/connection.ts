@@ -55,6 +55,8 @@ const BUSY_TIMEOUT_MS = 0
 /** The upper bound of the random pause between two tries doubles from the minimum to the maximum. */
 const PAUSE_MS_MIN = 1
 const PAUSE_MS_MAX = 10
+/** The maximum grows with a large fleet, whose tries would otherwise take the CPU from the holder of the lock. */
+const PAUSE_MS_PER_WORKER = 2
 /** The WAL is truncated to this size once no reader needs the rest. */
 const LOG_BYTES_MAX = 48 * 1024 * 1024
 
@@ -66,12 +68,15 @@ export class Connection {
   readonly sql: Statements
   readonly checkpointSize: CheckpointSize
   readonly versions: { readonly sqlite: string; readonly schema: number }
+  /** The number of live workers on the file, as of this connection's last heartbeat. */
+  workerCount = 1
   /** The device and inode of the file, or null in memory. It detects that the path now refers to a different file. */
   private readonly identity: string | null
   private isFileReplaced = false
   private readonly busyDeadlineMs: typeof BUSY_DEADLINE_MS
   private readonly begin: { readonly read: Database.Statement; readonly write: Database.Statement }
   private readonly end: { readonly commit: Database.Statement; readonly rollback: Database.Statement }
+  private dataVersionQuery: Database.Statement | undefined
 
   constructor(
     options: ConnectionOptions,
@@ -222,7 +227,8 @@ export class Connection {
   private retryWhileBusy<T>(stage: 'open' | 'begin', run: () => T): T {
     const { clock, random, pause } = this.environment
     const startedAt = clock.monotonic()
-    for (let maxPauseMs = PAUSE_MS_MIN; ; maxPauseMs = Math.min(maxPauseMs * 2, PAUSE_MS_MAX)) {
+    const limitMs = Math.max(PAUSE_MS_MAX, this.workerCount * PAUSE_MS_PER_WORKER)
+    for (let maxPauseMs = PAUSE_MS_MIN; ; maxPauseMs = Math.min(maxPauseMs * 2, limitMs)) {
       try {
         return run()
       } catch (error) {
@@ -235,7 +241,8 @@ export class Connection {
 
   /** Returns a value that changes whenever another connection commits. */
   dataVersion(): unknown {
-    return this.database.pragma('data_version', { simple: true })
+    this.dataVersionQuery ??= this.database.prepare('PRAGMA data_version').pluck()
+    return this.dataVersionQuery.get()
   }
 
   /**

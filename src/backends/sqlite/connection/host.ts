@@ -4,8 +4,9 @@
  * the path refers to a different file, because the connection's view of the file can no longer be trusted.
  */
 
-import type { Reply, Request } from '../../protocol/index.ts'
+import type { MessageType, Reply, Request } from '../../protocol/index.ts'
 import { SqliteStore, type SqliteStoreOptions } from '../store.ts'
+import type { WatchedFile } from './commit-watch.ts'
 import { type Environment, MEMORY_PATH } from './connection.ts'
 import { storeError, toWire } from './errors.ts'
 import { type Call, runGroup } from './group-commit.ts'
@@ -13,7 +14,7 @@ import type { FromThread, WatchPurpose } from './thread-messages.ts'
 
 export type NumberedCall = Call & { readonly id: number }
 
-export class StoreHost {
+export class StoreHost implements WatchedFile {
   private store: SqliteStore | null
   private readonly lastDataVersions = new Map<WatchPurpose, unknown>()
   private isLogPinned = false
@@ -25,6 +26,10 @@ export class StoreHost {
     private readonly post: (message: FromThread) => void,
   ) {
     this.store = new SqliteStore(options, environment)
+  }
+
+  get workerCount(): number {
+    return this.store?.connection.workerCount ?? 1
   }
 
   /** Runs calls that arrived together, and posts a reply or an error for each. */
@@ -44,11 +49,12 @@ export class StoreHost {
       if ('reply' in result) this.post({ kind: 'reply', id, reply: result.reply })
       else this.post({ kind: 'error', id, error: toWire(result.error) })
     })
-    const claims = results.flatMap((result, index) =>
-      calls[index]?.type === 'job.ackAndClaim' && 'reply' in result
-        ? (result.reply as Reply<'job.ackAndClaim'>).claimResults
-        : [],
-    )
+    const repliesTo = <T extends MessageType>(type: T): readonly Reply<T>[] =>
+      results.flatMap((result, index) =>
+        calls[index]?.type === type && 'reply' in result ? [result.reply as Reply<T>] : [],
+      )
+    store.connection.workerCount = repliesTo('worker.heartbeat').at(-1)?.membership?.counts.live ?? this.workerCount
+    const claims = repliesTo('job.ackAndClaim').flatMap(({ claimResults }) => claimResults)
     if (claims.length > 0) store.connection.checkpointSize.adaptTo(claims.flatMap(({ jobs }) => jobs))
     const hasUnknownOutcome = results.some((result) => 'error' in result && result.error.details.outcome === 'unknown')
     const mustReopen = hasUnknownOutcome || !store.connection.isUsable
@@ -82,13 +88,14 @@ export class StoreHost {
   }
 
   /** Posts `changed` if another connection has committed since the last poll for this purpose. */
-  poll(purpose: WatchPurpose): void {
-    if (this.store === null) return
+  poll(purpose: WatchPurpose): boolean {
+    if (this.store === null) return false
     const version = this.versionOf(this.store)
-    if (version === null) return
+    if (version === null) return false
     const hasChanged = version !== (this.lastDataVersions.get(purpose) ?? version)
     this.lastDataVersions.set(purpose, version)
     if (hasChanged) this.post({ kind: 'changed', purpose })
+    return hasChanged
   }
 
   /** Returns null if the version cannot be read. It is only used for wake-up hints, and real calls report the error. */

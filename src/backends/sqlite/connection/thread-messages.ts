@@ -16,8 +16,8 @@ export interface ThreadData {
   readonly originMs: number
 }
 
-/** Why the file is polled. Live output and signals have their own, faster poll, which does not wake workers. */
-export type WatchPurpose = 'jobs' | 'jobHints'
+/** Why the file is polled: for workers, for results and events, or for live output and signals. */
+export type WatchPurpose = 'jobs' | 'finishes' | 'jobHints'
 
 export type ToThread =
   | (Call & { readonly kind: 'call'; readonly id: number })

@@ -174,6 +174,22 @@ SELECT
 FROM archive_queue
 CROSS JOIN json_each('["completed", "cancelled", "dlq"]') AS each_state
 UNION ALL
+-- The dead letters that list a replay (see steps.sql). This stops one short of the limit, so that a capped count never
+-- says that all were replayed.
+SELECT
+  queue, 'replayed',
+  (
+    SELECT count(*)
+    FROM (
+      SELECT seq FROM holdfast_archive INDEXED BY holdfast_archive_by_queue
+      WHERE namespace_id = :ns AND queue = archive_queue.queue AND state = 'dlq'
+      LIMIT :limit - 1
+    ) AS dead
+    WHERE EXISTS (SELECT 1 FROM holdfast_job_signal WHERE job_seq = dead.seq AND number = -1)
+  ),
+  NULL AS oldest_ms, 0 AS due
+FROM archive_queue
+UNION ALL
 -- Running jobs are always few, so they are counted in full.
 SELECT queue, state, count(*), NULL AS oldest_ms, 0 AS due
 FROM holdfast_job INDEXED BY holdfast_job_lease

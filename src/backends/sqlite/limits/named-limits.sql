@@ -1,10 +1,13 @@
 -- Named limits. Each key of a limit is one row, whose `state` only TypeScript interprets (see shared/named-limit.ts).
 
 -- name: named_limit_lock
--- Reads a row, which it creates with an empty state if necessary.
-INSERT INTO holdfast_named_limit AS stored (namespace_id, id, expires_at, state)
+-- Reads a row, even if it has expired.
+SELECT id, state, :now AS now FROM holdfast_named_limit WHERE namespace_id = :ns AND id = :id
+
+-- name: named_limit_create
+-- Creates a row with an empty state.
+INSERT INTO holdfast_named_limit (namespace_id, id, expires_at, state)
 VALUES (:ns, :id, 0, '')
-ON CONFLICT (namespace_id, id) DO UPDATE SET state = stored.state
 RETURNING id, state, :now AS now
 
 -- name: named_limit_set
@@ -37,3 +40,35 @@ WHERE namespace_id = :ns AND id IN (
   ORDER BY expires_at
   LIMIT :limit
 )
+
+-- name: named_limit_due
+-- Lists the rows with waiters or a pause whose next call is overdue.
+SELECT id
+FROM holdfast_named_limit
+WHERE namespace_id = :ns AND expires_at BETWEEN :busy_expiry AND :busy_expiry + :now
+ORDER BY expires_at
+LIMIT :limit
+
+-- name: limit_waiter_range
+-- Reads entries of a waiting list in order.
+SELECT entry
+FROM holdfast_limit_waiter
+WHERE namespace_id = :ns AND id = :id AND entry >= :from AND entry < :to
+ORDER BY entry
+LIMIT :limit
+
+-- name: limit_waiter_clear
+-- Deletes a waiting list.
+DELETE FROM holdfast_limit_waiter WHERE namespace_id = :ns AND id = :id
+
+-- name: limit_waiter_find
+-- Returns an entry if it exists.
+SELECT entry FROM holdfast_limit_waiter WHERE namespace_id = :ns AND id = :id AND entry = :entry
+
+-- name: limit_waiter_remove
+-- Deletes an entry.
+DELETE FROM holdfast_limit_waiter WHERE namespace_id = :ns AND id = :id AND entry = :entry
+
+-- name: limit_waiter_add
+-- Adds an entry.
+INSERT INTO holdfast_limit_waiter (namespace_id, id, entry) VALUES (:ns, :id, :entry) ON CONFLICT DO NOTHING

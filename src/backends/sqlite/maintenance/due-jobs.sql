@@ -30,6 +30,13 @@ SET
   updated_at = :now
 WHERE namespace_id = :ns AND id = :id AND state IN ('scheduled', 'retry_wait')
 
+-- name: job_promote_released
+-- Ends the delay with which the run `epoch` has released a job.
+UPDATE holdfast_job
+SET state = 'queued', run_at = :now, updated_at = :now
+WHERE namespace_id = :ns AND id = :id
+  AND +state = 'scheduled' AND lease_epoch = :epoch AND run_at > :now
+
 -- name: deadline_queues
 -- Lists the queues with jobs that have deadlines and are not running, with one index lookup per queue.
 --@include scan_queues(holdfast_job INDEXED BY holdfast_job_deadline, deadline_at IS NOT NULL AND state <> 'running')

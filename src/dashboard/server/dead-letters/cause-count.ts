@@ -1,5 +1,6 @@
 /** Counts dead letters by cause. Memory use is bounded, however many distinct errors there are. */
 import type { Failure, JobId, JobRecord } from '../../../core/job.ts'
+import { replayedField, sumReplayed } from '../../../core/replayed.ts'
 import { DeadLetterTally } from '../../../findings/dead-letters.ts'
 import { type Cause, causeOfJob } from '../../causes.ts'
 import type { CauseInfo } from '../../job-api.ts'
@@ -22,6 +23,7 @@ interface Group {
   readonly queue: string
   readonly type: string
   count: number
+  replayed: number
   firstAt: number
   lastAt: number
   sample: JobId
@@ -62,6 +64,7 @@ export class CauseCounter {
     if (group.role !== roleOf(job)) group.role = undefined
     addPredecessor(group, job, related)
     group.count += 1
+    if (job.replayed) group.replayed += 1
     group.firstAt = Math.min(group.firstAt, finishedAt)
     if (finishedAt >= group.lastAt)
       Object.assign(group, { lastAt: finishedAt, sample: job.id, failure: job.lastFailure })
@@ -85,7 +88,7 @@ export class CauseCounter {
     const existingGroup =
       this.#groups.get(key) ?? this.#groups.get(JSON.stringify([target.cause.id, queue, target.type]))
     if (existingGroup !== undefined) return existingGroup
-    const totals = { count: 0, firstAt: finishedAt, lastAt: finishedAt, countsByHour: new Map() }
+    const totals = { count: 0, replayed: 0, firstAt: finishedAt, lastAt: finishedAt, countsByHour: new Map() }
     const relations = { follows: new Set<string | null>(), role: roleOf(job) }
     const group: Group = { ...target, ...relations, ...totals, queue, sample: id, failure: null, hasSameMessage: true }
     this.#groups.set(JSON.stringify([target.cause.id, queue, target.type]), group)
@@ -158,6 +161,7 @@ function mergeGroups(groups: readonly Group[], nowMs: number): CountedCause {
     ...(role !== undefined && groups.every((group) => group.role === role) && { role }),
     types: [...new Set(byCount.map(({ type }) => type))],
     count: groups.reduce((sum, { count }) => sum + count, 0),
+    ...replayedField(sumReplayed(groups)),
     firstAt: Math.min(...groups.map(({ firstAt }) => firstAt)),
     lastAt,
     isNew: false,

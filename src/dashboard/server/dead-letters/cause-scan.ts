@@ -1,14 +1,16 @@
 /**
  * `GET causes`. One background scan per client reads the dead letters in pages, newest first, and uses at most 5 % of
  * the time. The scan starts on a request and stops when requests stop. After a full pass it waits and starts over, and
- * serves the previous result in the meantime.
+ * serves the previous result in the meantime. A replay shortens that wait, so that a repair shows at once.
  */
 
 import { setTimeout as pause, setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { JobRecord } from '../../../core/job.ts'
+import { sumReplayed } from '../../../core/replayed.ts'
 import type { Finding } from '../../../findings/finding.ts'
 import { causeOf, exactMessage } from '../../causes.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
+import { cacheOf } from '../cache.ts'
 import type { RouteContext } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
 import { canView } from '../jobs/job-access.ts'
@@ -49,12 +51,23 @@ class CauseScanner {
   /** The first page since the scan was last started. */
   #firstPage: Promise<unknown> | null = null
 
+  /** The store's latest count of replayed dead letters, and its value when the current pass began. */
+  #replayed = 0
+  #replayedAtStart = 0
+  /** Set during the part of the wait between two passes that may be skipped. */
+  #wake: AbortController | null = null
+  #onPassComplete: (() => void) | null = null
+
   constructor(source: DataSource) {
     this.#source = source
   }
 
   /** Returns the current counts and keeps the scan running. `isOver` is true if they come from a complete pass. */
   async read(): Promise<{ readonly counter: CauseCounter; readonly isOver: boolean }> {
+    const counts = await cacheOf(this.#source)
+      .queues.latest()
+      .catch(() => null)
+    if (counts !== null) this.#replayed = sumReplayed(counts.value)
     const now = performance.now()
     this.#activeUntil = now + KEEP_SCANNING_MS
     if (this.#scanLoop === null && now - this.#scannedAt > STALE_MS) this.#reset()
@@ -65,8 +78,22 @@ class CauseScanner {
     // A failure of the first page reaches the caller through `#firstPage`. After a later failure, the next request
     // restarts the scan.
     this.#scanLoop.catch(() => {})
-    await Promise.race([this.#firstPage, sleep(FIRST_PAGE_WAIT_MS)])
+    await Promise.race([this.#rescanIfOutdated() ?? this.#firstPage, sleep(FIRST_PAGE_WAIT_MS)])
     return { counter: this.#published, isOver: this.#isComplete }
+  }
+
+  #rescanIfOutdated(): Promise<void> | null {
+    if (this.#wake === null || this.#replayed === this.#replayedAtStart) return null
+    this.#wake.abort()
+    return new Promise((resolve) => {
+      this.#onPassComplete = resolve
+    })
+  }
+
+  async #waitForRescan(ms: number): Promise<void> {
+    this.#wake = new AbortController()
+    await pause(Math.max(0, ms), undefined, { ref: false, signal: this.#wake.signal }).catch(() => {})
+    this.#wake = null
   }
 
   #reset(): void {
@@ -79,13 +106,14 @@ class CauseScanner {
   async #run(): Promise<void> {
     const firstPage = this.#scanPage(FIRST_PAGE.size)
     this.#firstPage = firstPage
-    await sleep((await firstPage) ? RESCAN_MS : FIRST_PAGE.pauseMs)
+    await ((await firstPage) ? this.#waitForRescan(RESCAN_MS) : sleep(FIRST_PAGE.pauseMs))
     while (performance.now() < this.#activeUntil) {
       const startedAt = performance.now()
       const isPassComplete = await this.#scanBurst(startedAt + BURST_MS)
       const spentMs = this.#scannedAt - startedAt
       const rescanDelayMs = RESCAN_MS + (this.#published.looked / PAGE_SIZE) * RESCAN_MS_PER_PAGE
-      await sleep(Math.max(spentMs * IDLE_FACTOR, isPassComplete ? rescanDelayMs : 0))
+      await sleep(spentMs * IDLE_FACTOR)
+      if (isPassComplete) await this.#waitForRescan(rescanDelayMs - spentMs * IDLE_FACTOR)
     }
   }
 
@@ -110,6 +138,7 @@ class CauseScanner {
 
   /** Scans one page. Returns true if it completed a pass. */
   async #scanPage(limit: number): Promise<boolean> {
+    if (this.#cursor === null) this.#replayedAtStart = this.#replayed
     const page = await this.#source.list({ state: 'dlq', limit, cursor: this.#cursor, within: BURST_MS })
     if (page.jobs.length > 0) await this.#count(page.jobs)
     this.#cursor = page.cursor
@@ -117,6 +146,7 @@ class CauseScanner {
     if (this.#cursor !== null) return false
     this.#published = this.#currentPass
     this.#isComplete = true
+    this.#onPassComplete?.()
     this.#currentPass = new CauseCounter()
     return true
   }

@@ -8,6 +8,7 @@ import { causeOfJob } from '../../causes.ts'
 import type { Job, JobLogs, JobOutput, JobSteps, JobValues, StepValue } from '../../job-api.ts'
 import type { RouteContext } from '../context.ts'
 import { visibleFindings } from '../overview/findings.ts'
+import { redactWorkerErrors } from '../queues/problem-redaction.ts'
 import { jsonResponse } from '../reply.ts'
 import { hideRelatives, restrictSubJobs } from './hidden-relatives.ts'
 import { intParam, jobNotFound, requireLinkedJob, requireVisibleJobId } from './job-access.ts'
@@ -41,7 +42,11 @@ export async function showJob(ctx: RouteContext): Promise<Job> {
     job: redactedJob,
     attempts: attempts.map((attempt) => redactAttempt(attempt, job.type, redact)),
     explanation: {
-      ...redactExplanation(restrictSubJobs(explanation, ctx.access), { job, shown: redactedJob, redact }),
+      ...redactExplanation(restrictSubJobs(redactWorkerErrors(explanation, ctx), ctx.access), {
+        job,
+        shown: redactedJob,
+        redact,
+      }),
       ...(explanation.warnings && { warnings: visibleFindings(explanation.warnings, ctx.access) }),
     },
     parents,

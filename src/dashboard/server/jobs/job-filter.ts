@@ -23,12 +23,14 @@ export function parseJobFilter(query: URLSearchParams, nowMs: number): JobFilter
   )
   const partition = query.get('partition')
   const waitingFor = query.get('waitingFor')
+  const replayed = query.get('replayed')
   const since = parseTimeParam(query, 'since', nowMs)
   const until = parseTimeParam(query, 'until', nowMs)
   return {
     ...(states.length > 0 && { states: states.map(parseState) }),
     ...Object.fromEntries(texts),
     ...(waitingFor ? { waitingFor: parseWaitKind(waitingFor) } : null),
+    ...(replayed ? { replayed: parseReplayed(replayed) } : null),
     ...(partition !== null && partition !== '' && { partition: parsePartition(partition) }),
     ...(meta.length > 0 && { meta: Object.fromEntries(meta) }),
     ...(since !== null && { since }),
@@ -40,6 +42,11 @@ function parseState(word: string): JobState {
   const state = parseJobState(word)
   if (state === null) throw invalidArgument('state', `expected a comma-separated list of ${JOB_STATES.join(', ')}`)
   return state
+}
+
+function parseReplayed(text: string): boolean {
+  if (text !== 'true' && text !== 'false') throw invalidArgument('replayed', 'expected true or false')
+  return text === 'true'
 }
 
 const parsePartition = (text: string): number =>
@@ -88,6 +95,7 @@ export function jobMatcher(filter: JobFilter, redactJob: (job: JobRecord) => Job
   const tests: readonly (Predicate | false)[] = [
     states !== undefined && ((job) => states.includes(job.state)),
     waitingFor !== undefined && ((job) => job.waitingFor?.some(({ kind }) => kind === waitingFor) === true),
+    filter.replayed !== undefined && ((job) => job.state === 'dlq' && (job.replayed === true) === filter.replayed),
     queue !== undefined && ((job) => job.queue === queue),
     partition !== undefined && ((job) => job.partition === partition),
     type !== undefined && ((job) => job.type === type),

@@ -2,10 +2,12 @@
  * `GET jobs`: one page of matching jobs, newest first. The search has a time limit, and reports how many jobs it
  * scanned.
  */
+
 import { setTimeout as pause } from 'node:timers/promises'
 import { JOB_STATES, type JobRecord } from '../../../core/job.ts'
 import type { JobPage } from '../../../definitions/job-requests.ts'
-import type { Count, JobFilter, Jobs } from '../../job-api.ts'
+import { mayWaitForLimit } from '../../../explain/listed-limit-waits.ts'
+import type { Count, JobFilter, JobRow, Jobs } from '../../job-api.ts'
 import { cacheOf } from '../cache.ts'
 import type { RouteContext } from '../context.ts'
 import { sumCounts } from '../queues/queue-rows.ts'
@@ -38,7 +40,7 @@ export async function listJobs(ctx: RouteContext): Promise<Jobs> {
   const cursor = query.get('cursor') || null
   const byId = cursor === null ? (await jobsById(ctx, filter)).filter(isMatch) : []
   if (byId.length > 0) {
-    const jobs = byId.map((job) => toJobRow(redactRecord(job, redact)))
+    const jobs = await toRows(ctx, byId)
     return { nowMs, filter, jobs, cursor: null, looked: byId.length, total: { count: byId.length, isMore: false } }
   }
   const search = () => searchJobs(ctx, { filter, limit, cursor, matches: (job) => isVisible(job) && isMatch(job) })
@@ -48,12 +50,24 @@ export async function listJobs(ctx: RouteContext): Promise<Jobs> {
     isShared ? sharedPage(source, JSON.stringify([filter, limit, access.queues]), search) : search(),
     cursor === null ? Promise.race([cachedTotal(ctx, filter), pause(SEARCH_TIMEOUT_MS, null, { ref: false })]) : null,
   ])
-  return { nowMs, filter, ...page, jobs: page.jobs.map((job) => toJobRow(redactRecord(job, redact))), total }
+  return { nowMs, filter, ...page, jobs: await toRows(ctx, page.jobs), total }
 }
 
 /** True if the filter uses only state, queue and type. These are never redacted, so viewers can share the result. */
 const isShareable = ({ states: _states, queue: _queue, type: _type, ...otherFilters }: JobFilter): boolean =>
   Object.keys(otherFilters).length === 0
+
+async function toRows({ source, redact }: RouteContext, jobs: readonly JobRecord[]): Promise<readonly JobRow[]> {
+  const suspended = jobs.filter(mayWaitForLimit)
+  const key = `limits ${suspended.map(({ id, leaseEpoch }) => `${id} ${leaseEpoch}`)}`
+  // The database user may lack permission to read limits or checkpoints.
+  const waits =
+    suspended.length === 0 ? null : await sharedPage(source, key, () => source.limitWaits(suspended)).catch(() => null)
+  return jobs.map((job) => {
+    const limit = waits?.get(job.id)
+    return { ...toJobRow(redactRecord(job, redact)), ...(limit && { limit }) }
+  })
+}
 
 interface Search {
   readonly filter: JobFilter
@@ -93,13 +107,14 @@ async function searchJobs({ source, access }: RouteContext, search: Search): Pro
   return { jobs, cursor, looked: scanned }
 }
 
-/** Returns the total from the cached counts, or null if the filter uses more than state and queue. */
+/** Returns the total from the cached counts, or null if they are outdated or the filter uses more than state and queue. */
 async function cachedTotal({ source, access }: RouteContext, filter: JobFilter): Promise<Count | null> {
   const { states, queue, ...otherFilters } = filter
   if (Object.keys(otherFilters).length > 0) return null
   const cache = cacheOf(source)
-  const cached = cache.queues.peek()
+  const cached = cache.queues.isOutdated ? null : cache.queues.peek()
   const { value } = cached !== null && cache.ageOf(cached.at) <= COUNT_MAX_AGE_MS ? cached : await cache.queues.latest()
+  if (cache.queues.isOutdated) return null
   const queues = value.filter(
     (stats) =>
       canView(access, stats.queue) && (queue === undefined ? stats.queue !== OPERATIONS_QUEUE : stats.queue === queue),

@@ -11,7 +11,7 @@ export interface ActiveFilter {
 }
 
 export const TEXT_PARAMS = ['queue', 'type', 'key', 'sequence', 'cause', 'worker', 'text'] as const
-const FILTER_PARAMS: readonly string[] = [...TEXT_PARAMS, 'waitingFor', 'partition', 'since', 'until']
+const FILTER_PARAMS: readonly string[] = [...TEXT_PARAMS, 'waitingFor', 'replayed', 'partition', 'since', 'until']
 export const META_PREFIX = 'meta.'
 
 export const selectedStates = (query: URLSearchParams): readonly JobState[] => {

@@ -83,6 +83,7 @@ export function toJobRow(job: JobRecord): JobRow {
     ...times,
     ...tagsOf(job),
     ...(job.label !== undefined && { label: job.label }),
+    ...(job.replayed && { replayed: true }),
     ...(job.waitingFor && { waitingFor: job.waitingFor }),
     ...(job.entity && { message: job.entity.message }),
     failure: lastFailure === null ? null : formatFailure(lastFailure),

@@ -38,7 +38,16 @@ const BODY_FIELDS = new Set([
   'afterHook',
   'reuseKeys',
 ])
-const FILTER_FIELDS = new Set(['states', ...TEXT_PARAMS, 'waitingFor', 'partition', 'meta', 'since', 'until'])
+const FILTER_FIELDS = new Set([
+  'states',
+  ...TEXT_PARAMS,
+  'waitingFor',
+  'replayed',
+  'partition',
+  'meta',
+  'since',
+  'until',
+])
 const IDS_MAX = 1_000
 const TIME_MAX = 8.64e15
 const OVER_MS_MAX = 7 * 86_400_000

@@ -5,6 +5,7 @@ import { toFailure } from '../../../core/failure.ts'
 import { type BulkResult, ELIGIBLE_STATES } from '../../../definitions/bulk.ts'
 import type { BulkCheckpoint, BulkRunner } from '../../../definitions/bulk-task.ts'
 import type { JobContext } from '../../../definitions/job-context.ts'
+import { cacheOf } from '../cache.ts'
 import type { RouteContext } from '../context.ts'
 import { toListOptions } from '../jobs/job-filter.ts'
 import { redactRecord } from '../jobs/job-view.ts'
@@ -38,6 +39,7 @@ export async function runOperation(
     signal: job.signal,
     save: (checkpoint) => job.progress({ ...checkpoint, startedAt }),
   })
+  cacheOf(context.source).queues.invalidate()
   return { done, skipped, failed }
 }
 

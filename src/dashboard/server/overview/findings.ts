@@ -1,19 +1,22 @@
 /** Gives each finding the buttons that the dashboard offers for it. */
-import { bySeverity, type Finding as SharedFinding } from '../../../findings/finding.ts'
+import { bySeverity, notChecked, type Finding as SharedFinding } from '../../../findings/finding.ts'
+import { isUnchecked } from '../../../findings/store.ts'
 import { type FindingInputs, workloadFindings } from '../../../findings/workload.ts'
 import type { Finding, FindingAction } from '../../api.ts'
 import type { Access } from '../context.ts'
 import { canView, isInternalQueue } from '../jobs/job-access.ts'
 
 export function deriveFindings(inputs: FindingInputs, aboutStore: readonly SharedFinding[] = []): readonly Finding[] {
-  return [...aboutStore, ...workloadFindings(inputs)]
-    .sort(bySeverity)
-    .map((each) => ({ ...each, acts: actionsFor(each) }))
+  const aboutWork = workloadFindings(inputs).filter((each) => !isUnchecked(each) || !aboutStore.some(isUnchecked))
+  return [...aboutStore, ...aboutWork].sort(bySeverity).map((each) => ({ ...each, acts: actionsFor(each, inputs) }))
 }
 
 const link = (label: string, to: string): FindingAction => ({ kind: 'open', label, to })
 
-function actionsFor({ kind, subject, queue, jobId, machine = '' }: SharedFinding): readonly FindingAction[] {
+function actionsFor(
+  { kind, subject, queue, jobId, machine = '', limit = '' }: SharedFinding,
+  { queues }: FindingInputs,
+): readonly FindingAction[] {
   const viewQueue = queue === undefined ? [] : [link('View queue', `/queues/${encodeURIComponent(queue)}`)]
   const viewJob =
     jobId === undefined ? [] : [link('View job', `/jobs/${jobId.split('/').map(encodeURIComponent).join('/')}`)]
@@ -24,6 +27,7 @@ function actionsFor({ kind, subject, queue, jobId, machine = '' }: SharedFinding
     case 'no_handler':
     case 'crowded_out':
     case 'worker_silent':
+    case 'worker_problem':
     case 'blob_error':
     case 'lease_expired':
       return [link('View workers', '/workers'), ...viewQueue]
@@ -31,14 +35,23 @@ function actionsFor({ kind, subject, queue, jobId, machine = '' }: SharedFinding
       // The first cause may be a sub-job in another queue, which a filter would hide.
       return [link('View errors', '/dead'), ...viewQueue]
     case 'failing':
+      // Jobs that are still retrying are not among the dead letters.
+      if (queues.some((row) => row.queue === queue && row.counts.retry_wait.count > row.counts.dlq.count))
+        return [link('View errors', `/jobs?state=retry_wait&queue=${encodeURIComponent(subject)}`), ...viewQueue]
       return [
         link('View errors', queue === undefined ? '/dead' : `/dead?queue=${encodeURIComponent(queue)}`),
         ...viewQueue,
       ]
+    case 'limit_paused':
+      return [{ kind: 'resume_limit', limit }, link('View limits', '/queues')]
+    case 'limit_backlog':
+      return [link('View limits', '/queues')]
     case 'machine_failed':
       return [link('View instances', `/entities/${[subject, machine].map(encodeURIComponent).join('/')}?status=error`)]
     case 'head_stuck':
       return [...viewJob, link('View topics', '/topics')]
+    case 'jobs_stalled':
+    case 'jobs_hanging':
     case 'resource_shortage':
       return [...viewJob, link('View workers', '/workers')]
     case 'schedule_held':
@@ -51,6 +64,8 @@ function actionsFor({ kind, subject, queue, jobId, machine = '' }: SharedFinding
 
 /** A finding about the whole store names servers and paths, so it needs access to all queues. */
 export const visibleFindings = (findings: readonly SharedFinding[], access: Access): readonly SharedFinding[] =>
-  findings.filter(({ queue }) =>
-    queue === undefined ? access.queues === null : canView(access, queue) && !isInternalQueue(queue),
-  )
+  findings.flatMap((each) => {
+    if (each.queue !== undefined) return canView(access, each.queue) && !isInternalQueue(each.queue) ? each : []
+    if (access.queues === null) return each
+    return isUnchecked(each) ? notChecked('the store') : []
+  })

@@ -1,6 +1,8 @@
-/** Loads the findings that come from reading jobs: dead letters, stuck machines, locked rows and missing resources. */
+/** Loads the findings that come from reading jobs: dead letters, stuck machines, and jobs that do not start. */
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Finding } from '../../../findings/finding.ts'
+import { type Finding, notChecked } from '../../../findings/finding.ts'
+import { mayHaveBlockedSequence } from '../../../findings/long-waits.ts'
+import { hasOldJob } from '../../../findings/rules.ts'
 import type { DashboardCache } from '../cache.ts'
 import type { RouteContext } from '../context.ts'
 import { scannedFindings } from '../dead-letters/cause-scan.ts'
@@ -16,29 +18,38 @@ export async function loadJobFindings(
   { source, access }: RouteContext,
   { queues }: Snapshot,
 ): Promise<readonly Finding[]> {
+  const failed: string[] = []
   const about = async (affected: Snapshot['queues'], load: () => Promise<readonly Finding[]>) => {
     const names = new Set(affected.map(({ queue }) => queue))
-    const findings = names.size === 0 ? [] : await load().catch(() => [])
+    const findings = names.size === 0 ? [] : await load()
     return findings.filter(({ subject }) => names.has(subject))
   }
-  const briefly = async (name: 'blockedJobs' | 'failedMachines'): Promise<readonly Finding[]> => {
-    await Promise.race([cache[name].latest(), pause(WAIT_MS, null, { ref: false })])
+  const briefly = async (name: 'blockedJobs' | 'stalledJobs' | 'failedMachines'): Promise<readonly Finding[]> => {
+    // `cache.checks` reports a failure.
+    await Promise.race([Promise.allSettled([cache[name].latest()]), pause(WAIT_MS, null, { ref: false })])
     return cache[name].peek()?.value ?? []
   }
   const findings = await Promise.all([
     about(
       queues.filter(({ counts }) => counts.dlq > 0),
-      () => scannedFindings(source),
+      () =>
+        scannedFindings(source).catch(() => {
+          failed.push('dead letters')
+          return []
+        }),
     ),
     about(
       queues.filter(({ counts, oldestReadyMs }) => oldestReadyMs !== null || counts.running > 0),
       () => briefly('blockedJobs'),
     ),
-    // A failed machine outlives the jobs of its queue.
-    briefly('failedMachines').then(
-      (found) => visibleFindings(found, access),
-      () => [],
+    about(
+      queues.filter((stats) => hasOldJob(stats) || mayHaveBlockedSequence(stats)),
+      () => briefly('stalledJobs'),
     ),
+    // A failed machine outlives the jobs of its queue.
+    briefly('failedMachines').then((found) => visibleFindings(found, access)),
   ])
-  return findings.flat()
+  failed.push(...cache.checks('failed'))
+  // The errors can name servers and hidden queues, so they are not shown.
+  return [...findings.flat(), ...(failed.length === 0 ? [] : [notChecked(failed.join(', '))])]
 }

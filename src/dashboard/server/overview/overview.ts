@@ -1,10 +1,12 @@
 /** `GET overview`: metrics, charts and findings, which are the problems that need an operator's attention. */
 import { invalidArgument } from '../../../core/errors.ts'
+import { replayedField } from '../../../core/replayed.ts'
 import { quantileIn, SERIES_OUTCOMES } from '../../../core/series.ts'
 import { isAcceptingJobs } from '../../../findings/rules.ts'
 import { sumByType } from '../../../findings/series-totals.ts'
 import type { Overview } from '../../api.ts'
 import { byFirstCause } from '../../cause-groups.ts'
+import type { Causes } from '../../job-api.ts'
 import { type DashboardCache, RUNNING_MAX } from '../cache.ts'
 import type { RouteContext, Routes } from '../context.ts'
 import { showCauses } from '../dead-letters/cause-scan.ts'
@@ -15,6 +17,7 @@ import { HOUR_MS, isShownTo, loadPausedKeys, loadSnapshot } from '../queues/queu
 import { queueRows, sumCounts } from '../queues/queue-rows.ts'
 import { deriveFindings, visibleFindings } from './findings.ts'
 import { loadJobFindings } from './job-findings.ts'
+import { withRetryErrors } from './retry-errors.ts'
 import { buildCharts, fromFirstData, intervalsTo } from './series-sum.ts'
 import { recentFigures } from './throughput.ts'
 
@@ -55,12 +58,15 @@ async function loadCharts(cache: DashboardCache, { query, access }: RouteContext
   return hours === 'auto' ? fromFirstData(charts) : charts
 }
 
-/** Returns the top errors, new ones first. If the scan fails, the overview is returned without them. */
-async function topErrors(ctx: RouteContext): Promise<Overview['causes']> {
-  const { causes, isOver } = await showCauses(ctx).catch(() => ({ causes: [], isOver: false }))
-  return byFirstCause(causes)
-    .map(({ consequences: _consequences, total, ...cause }) => ({ ...cause, count: total }))
-    .sort((a, b) => Number(b.isNew) - Number(a.isNew))
+/** Returns the top errors, new ones first. */
+function topErrors({ causes, isOver }: Causes): Overview['causes'] {
+  return [...byFirstCause(causes)]
+    .sort((a, b) => Number(b.isNew && b.open > 0) - Number(a.isNew && a.open > 0))
+    .map(({ consequences: _consequences, total, open, ...cause }) => ({
+      ...cause,
+      count: total,
+      ...replayedField(total - open),
+    }))
     .slice(0, TOP_LIST_SIZE)
     .map((cause) => ({ ...cause, isMore: !isOver }))
 }
@@ -68,7 +74,7 @@ async function topErrors(ctx: RouteContext): Promise<Overview['causes']> {
 async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<Overview> {
   const { access, redact } = ctx
   const [snapshot, charts, topics, schedules, aboutStore] = await Promise.all([
-    loadSnapshot(cache, access),
+    loadSnapshot(cache, ctx),
     loadCharts(cache, ctx),
     cache.topics.latest(),
     cache.schedules.latest(),
@@ -80,9 +86,11 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
   const counts = sumCounts(queues)
   const running = counts.running.count > 0 ? (await cache.running.latest()).value : []
   const hasAllRunning = running.length < RUNNING_MAX
-  const [aboutJobs, causes] = await Promise.all([
+  const pausedKeys = await loadPausedKeys(cache, ctx, snapshot)
+  const [aboutJobs, scan] = await Promise.all([
     loadJobFindings(cache, ctx, snapshot),
-    counts.dlq.count > 0 ? topErrors(ctx) : [],
+    // `loadJobFindings` reports a failed scan.
+    counts.dlq.count > 0 ? showCauses(ctx).catch(() => null) : null,
   ])
   const findings = deriveFindings(
     {
@@ -93,19 +101,21 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
       aboutJobs,
       leasedBy: (worker) =>
         hasAllRunning ? running.filter(({ workerId }) => workerId === worker.id).length : worker.running,
-      pausedKeys: await loadPausedKeys(cache, ctx, snapshot),
+      pausedKeys,
       topics: topics.value.filter(({ topic }) => isShown({ queue: topic })),
       schedules: schedules.value.schedules.filter(isShown),
     },
     visibleFindings(aboutStore.value, access),
   )
+  const pendingChecks = [...cache.checks('pending'), ...(scan?.isOver === false ? ['dead letters'] : [])]
   const recent = recentFigures(snapshot)
   const activeWorkers = workers.filter(isAcceptingJobs)
   return {
     nowMs,
     lookedAt,
     counts,
-    verdicts: findings.slice(0, FINDINGS_MAX),
+    verdicts: await withRetryErrors(findings.slice(0, FINDINGS_MAX), cache, ctx),
+    ...(pendingChecks.length > 0 && { pendingChecks }),
     ready: rows.reduce((sum, { ready }) => sum + ready.count, 0),
     slots: {
       used: activeWorkers.reduce((sum, worker) => sum + worker.running, 0),
@@ -117,7 +127,7 @@ async function showOverview(cache: DashboardCache, ctx: RouteContext): Promise<O
     // The size covers all queues. The page does not wait for it, because a table lock can delay the query.
     storeBytes: access.queues === null ? (cache.storeBytes.peek()?.value ?? null) : null,
     releases: cache.releases,
-    causes,
+    causes: scan === null ? [] : topErrors(scan),
     slowest: slowestTypes(minutes),
     longest: running
       .filter(isShown)

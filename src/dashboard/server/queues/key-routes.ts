@@ -41,7 +41,7 @@ export function keyRoutes(cache: DashboardCache, requests: RequestDeduplicator):
       const queue = requireVisibleQueue(ctx)
       const { keys, ...totals } = (await queryForQueue(ctx.source, queue).latest()).value
       if (keys.length === 0) return { nowMs: cache.now(), keys: [], ...totals }
-      const redact = await keyRedactor(ctx, queue, await loadSnapshot(cache, ctx.access))
+      const redact = await keyRedactor(ctx, queue, await loadSnapshot(cache, ctx))
       return { nowMs: cache.now(), keys: keys.map((info) => toKeyRow(info, redact(info.key))), ...totals }
     },
     'POST queues/:queue/keys': async (ctx) => {

@@ -3,28 +3,30 @@
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import { refuseUnknown } from '../../../core/options/config.ts'
 import { quantileIn } from '../../../core/series.ts'
+import type { Finding } from '../../../findings/finding.ts'
 import { byQueue, failedCount, finishedCount, sumByType } from '../../../findings/series-totals.ts'
 import type { QueueDetail, QueueRow, Queues, QueueUpdate, Workers } from '../../api.ts'
 import type { DashboardCache } from '../cache.ts'
 import type { Access, RouteContext, Routes } from '../context.ts'
 import type { RequestDeduplicator } from '../idempotent-requests.ts'
 import { canView, isInternalQueue, requireAbility } from '../jobs/job-access.ts'
-import { HIDDEN, redactRecord, toJobRow } from '../jobs/job-view.ts'
+import { redactRecord, toJobRow } from '../jobs/job-view.ts'
+import { loadNamedLimits } from '../limits/limit-routes.ts'
 import { deriveFindings } from '../overview/findings.ts'
 import { loadJobFindings } from '../overview/job-findings.ts'
 import { buildCharts, fromFirstData, intervalsTo, rounded } from '../overview/series-sum.ts'
 import { recentFigures } from '../overview/throughput.ts'
 import { keyRedactor } from './key-redaction.ts'
 import { type PausedKeys, visiblePausedKeys } from './paused-keys.ts'
+import { redactWorker, type Viewer } from './problem-redaction.ts'
 import { queueRows, type Snapshot } from './queue-rows.ts'
 
 export const HOUR_MS = 3_600_000
-const LIMIT_ROWS_MAX = 50
 
 /** Returns the cached queue data that the user may see, and when it was fetched. */
 export async function loadSnapshot(
   cache: DashboardCache,
-  access: Access,
+  { access, redact }: Viewer,
 ): Promise<Snapshot & { readonly lookedAt: number }> {
   const [queues, workers, minutes] = await Promise.all([
     cache.queues.latest(),
@@ -38,7 +40,7 @@ export async function loadSnapshot(
     lookedAt: cache.now() - cache.ageOf(queues.at),
     queues: queues.value.filter(isShown),
     policies: policies.filter(isShown),
-    workers: visibleWorkers(workers.value, access),
+    workers: visibleWorkers(workers.value, { access, redact }),
     minutes: minutes
       .filter(({ at }) => at > cache.now() - HOUR_MS)
       .map(({ at, points }) => ({ at, points: points.filter(isShown) })),
@@ -58,21 +60,8 @@ export const loadPausedKeys = (
     () => [],
   )
 
-/** A limit belongs to no queue or job, so a `redact` function cannot decide about its keys, and all are hidden. */
-async function loadNamedLimits(
-  cache: DashboardCache,
-  { access, isRedacting }: RouteContext,
-): Promise<Pick<Queues, 'limits'>> {
-  const cached = access.queues === null ? await cache.namedLimits.latest().catch(() => null) : null
-  if (cached === null || cached.value.length === 0) return {}
-  const limits = cached.value
-    .toSorted((a, b) => b.waiting - a.waiting || `${a.name}:${a.key}`.localeCompare(`${b.name}:${b.key}`))
-    .slice(0, LIMIT_ROWS_MAX)
-  return { limits: isRedacting ? limits.map((usage) => ({ ...usage, key: usage.key && HIDDEN })) : limits }
-}
-
 /** Returns the workers that serve a visible queue, with hidden and internal queues removed from their lists. */
-const visibleWorkers = (workers: Snapshot['workers'], access: Access): Snapshot['workers'] =>
+const visibleWorkers = (workers: Snapshot['workers'], { access, redact }: Viewer): Snapshot['workers'] =>
   workers
     .map(({ limitedHandlers, ...worker }) => ({
       ...worker,
@@ -82,6 +71,7 @@ const visibleWorkers = (workers: Snapshot['workers'], access: Access): Snapshot[
       }),
     }))
     .filter(({ queues, moreQueues }) => queues.length > 0 || (access.queues === null && moreQueues > 0))
+    .map((worker) => redactWorker(worker, { access, redact }))
 
 export const isShownTo = (access: Access, queue: string): boolean => !isInternalQueue(queue) && canView(access, queue)
 
@@ -89,14 +79,12 @@ const BODY_FIELDS = new Set(['requestId', 'paused', 'reason', 'limits'])
 
 export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator): Routes => ({
   'GET queues': async (ctx): Promise<Queues> => {
-    const snapshot = await loadSnapshot(cache, ctx.access)
+    const snapshot = await loadSnapshot(cache, ctx)
     const queues = queueRows(snapshot)
-    return {
-      nowMs: snapshot.nowMs,
-      queues,
-      verdicts: await findingsAbout(queues, snapshot, cache, ctx),
-      ...(await loadNamedLimits(cache, ctx)),
-    }
+    const { findings, ...limits } = await loadNamedLimits(cache, ctx)
+    const verdicts = await findingsAbout(queues, snapshot, cache, ctx, findings)
+    const pendingChecks = cache.checks('pending')
+    return { nowMs: snapshot.nowMs, queues, verdicts, ...limits, ...(pendingChecks.length > 0 && { pendingChecks }) }
   },
   'GET queues/:queue': (ctx): Promise<QueueDetail> => showQueue(cache, ctx),
   'POST queues/:queue': async (ctx) => {
@@ -108,11 +96,12 @@ export const queueRoutes = (cache: DashboardCache, requests: RequestDeduplicator
     return { nowMs: cache.now(), outcome: 'done' }
   },
   'GET workers': async ({ access, redact }): Promise<Workers> => {
+    cache.fleet.forget()
     const [workers, running] = await Promise.all([cache.workers.latest(), cache.running.latest()])
     const jobs = running.value.filter(({ queue }) => canView(access, queue))
     return {
       nowMs: cache.now(),
-      workers: visibleWorkers(workers.value, access).map((worker) => ({
+      workers: visibleWorkers(workers.value, { access, redact }).map((worker) => ({
         ...worker,
         jobs: jobs.filter(({ workerId }) => workerId === worker.id).map((job) => toJobRow(redactRecord(job, redact))),
       })),
@@ -126,11 +115,15 @@ async function findingsAbout(
   snapshot: Snapshot,
   cache: DashboardCache,
   ctx: RouteContext,
+  aboutLimits: readonly Finding[] = [],
 ) {
   const topics = (await cache.topics.latest()).value.filter(({ topic }) => queues.some(({ queue }) => queue === topic))
   const pausedKeys = await loadPausedKeys(cache, ctx, snapshot)
   const aboutJobs = await loadJobFindings(cache, ctx, snapshot)
-  return deriveFindings({ ...snapshot, aboutJobs, queues, topics, pausedKeys, schedules: [], leasedBy: () => 0 })
+  return deriveFindings(
+    { ...snapshot, aboutJobs, queues, topics, pausedKeys, schedules: [], leasedBy: () => 0 },
+    aboutLimits,
+  )
 }
 
 export function requireVisibleQueue({ params: { queue = '' }, access }: RouteContext): string {
@@ -140,7 +133,7 @@ export function requireVisibleQueue({ params: { queue = '' }, access }: RouteCon
 
 async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<QueueDetail> {
   const queue = requireVisibleQueue(ctx)
-  const [snapshot, usage] = await Promise.all([loadSnapshot(cache, ctx.access), ctx.source.usage(queue)])
+  const [snapshot, usage] = await Promise.all([loadSnapshot(cache, ctx), ctx.source.usage(queue)])
   const { nowMs, minutes, workers } = snapshot
   const rows = queueRows(snapshot)
   const findings = await findingsAbout(rows, snapshot, cache, ctx)
@@ -155,7 +148,7 @@ async function showQueue(cache: DashboardCache, ctx: RouteContext): Promise<Queu
     memory: await cache.memoryOf(queue),
     supportsKeys: usage !== null && !isTopic,
     queue: rows.find((row) => row.queue === queue) ?? emptyRow(queue, snapshot),
-    verdicts: findings.filter(({ subject }) => subject === queue),
+    verdicts: findings.filter((each) => each.subject === queue || (each.kind === 'store_unchecked' && !each.queue)),
     workers: workers.filter(({ queues }) => queues.includes(queue)),
     types: sumByType(queueBuckets)
       .map(({ type, numbers }) => ({

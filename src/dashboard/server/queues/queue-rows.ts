@@ -4,8 +4,9 @@ import type { QueuePolicy, QueueStats, SeriesBucket } from '../../../backends/pr
 import { dueCount } from '../../../backends/shared/due-counts.ts'
 import { NO_LIMITS } from '../../../backends/shared/limits.ts'
 import { JOB_STATES } from '../../../core/job.ts'
+import { replayedField, sumReplayed } from '../../../core/replayed.ts'
 import { mayRun } from '../../../core/worker-handlers.ts'
-import { slotsFor } from '../../../core/worker-usage.ts'
+import { limitedHandlerOf, slotsFor } from '../../../core/worker-usage.ts'
 import { workersServing } from '../../../findings/rules.ts'
 import { byQueue } from '../../../findings/series-totals.ts'
 import type { ListedWorker } from '../../../worker/worker-list.ts'
@@ -46,7 +47,14 @@ export const sumCounts = (queues: readonly CountedQueue[]): Counts =>
     JOB_STATES.map((state) => {
       const queueCounts = queues.map(({ counts, atMost }) => toCount(counts[state], atMost))
       const count = queueCounts.reduce((sum, queueCount) => sum + queueCount.count, 0)
-      return [state, { count, isMore: queueCounts.some(({ isMore }) => isMore) }]
+      return [
+        state,
+        {
+          count,
+          isMore: queueCounts.some(({ isMore }) => isMore),
+          ...(state === 'dlq' && replayedField(sumReplayed(queues))),
+        },
+      ]
     }),
   ) as Counts
 
@@ -100,6 +108,7 @@ function toQueueRow(stats: CountedQueue, snapshot: Snapshot, buckets: readonly S
 function isFullFor(worker: ListedWorker, queue: string): boolean {
   if (worker.running >= worker.concurrency) return true
   const jobs = worker.types.map((type) => ({ queue, type })).filter((job) => mayRun(worker, job))
+  if (jobs.some((job) => limitedHandlerOf(worker, job)?.shortage?.isLoading)) return false
   return worker.moreTypes === 0 && jobs.length > 0 && jobs.every((job) => slotsFor(worker, job).free === 0)
 }
 

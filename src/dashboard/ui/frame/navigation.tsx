@@ -1,7 +1,7 @@
 /** The main navigation: a sidebar on wide screens, and a bottom bar with a "More" menu on phones. */
 import { useLocation } from 'preact-iso/router'
 import type { Overview } from '../../api.ts'
-import { count } from '../parts/format.ts'
+import { count, onlyOpen } from '../parts/format.ts'
 import { Icon } from '../parts/icon.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { BASE } from '../requests.ts'
@@ -23,8 +23,8 @@ function useIsCurrent(): (path: string) => boolean {
 
 /** Returns the badge of a navigation entry, or null if the entry has none. */
 function badgeOf(path: string, summary: Overview | null): { text: string; label: string } | null {
-  const deadLetters = summary?.counts.dlq
-  if (path === '/dead' && deadLetters !== undefined && deadLetters.count > 0)
+  const deadLetters = summary && onlyOpen(summary.counts.dlq)
+  if (path === '/dead' && deadLetters && (deadLetters.count > 0 || deadLetters.isMore))
     return { text: count(deadLetters), label: 'dead letters' }
   const findingCount = summary?.verdicts.length ?? 0
   return path === '/' && findingCount > 0 ? { text: String(findingCount), label: 'to review' } : null

@@ -1,13 +1,13 @@
 /** The buttons that answer an agent's request to call a tool. */
+
 import type { OpenWait } from '../../../explain/step-status.ts'
 import type { Job } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
+import { loadOptional } from '../screens/load-optional.ts'
 
 export function ApprovalButtons({ job, wait }: { job: Job['job']; wait: OpenWait }) {
   const answer = async (approved: boolean): Promise<void> => {
-    const { confirmAnswer } = await import('../screens/optional-screens.ts').catch(() => {
-      throw new Error('Could not load the dialog. Reload the page.')
-    })
+    const { confirmAnswer } = await loadOptional()
     await confirmAnswer(job, wait, approved)
   }
   return (

@@ -1,7 +1,12 @@
 /** Components and actions that the dead-letter list and the error group screen share. */
+
+import { openCount } from '../../../core/replayed.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { causeFilter } from '../../server/preload.ts'
+import { ActionButton } from '../parts/action-button.tsx'
+import { number } from '../parts/format.ts'
 import { Text } from '../parts/text.tsx'
+import { isAllowed } from '../requests.ts'
 import { confirmOperation } from './operation-dialog.tsx'
 
 /** Shows the error code, the normalized message and the stack frame of an error group. */
@@ -31,13 +36,39 @@ export const causesPollInterval = (causes: Causes | null): number => {
 /** Starts a bulk operation on the dead letters that were in the group at `asOf` and match the page's filter. */
 export const actOnCause = (
   action: 'replay' | 'remove',
-  { id, count }: CauseInfo,
+  { id, count, replayed = 0 }: CauseInfo,
   { asOf, isOver }: { readonly asOf: number; readonly isOver: boolean },
 ): void =>
   confirmOperation({
     action,
-    filter: { ...Object.fromEntries(causeFilter(new URLSearchParams(location.search))), states: ['dlq'], cause: id },
-    total: { count, isMore: !isOver },
+    filter: {
+      ...Object.fromEntries(causeFilter(new URLSearchParams(location.search))),
+      states: ['dlq'],
+      cause: id,
+      ...(action === 'replay' && replayed > 0 && { replayed: false }),
+    },
+    total: { count: action === 'replay' ? count - replayed : count, isMore: !isOver },
     asOf,
     noun: 'dead letters with this error',
   })
+
+interface ReplayCauseProps {
+  readonly cause: CauseInfo
+  readonly scan: Pick<Causes, 'nowMs' | 'isOver'>
+  readonly about?: string
+  readonly kind?: 'main' | 'plain'
+}
+
+/** Offers to replay the open dead letters of a group. An unfinished scan may still find some. */
+export function ReplayCause({ cause, scan: { nowMs, isOver }, ...button }: ReplayCauseProps) {
+  const open = openCount(cause)
+  if (open === 0 && isOver) return <span class="muted">All replayed</span>
+  if (!isAllowed('replay')) return null
+  return (
+    <ActionButton
+      {...button}
+      label={`Replay ${number(open)}${isOver ? '' : '+'}…`}
+      run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
+    />
+  )
+}

@@ -93,6 +93,7 @@ function actionFor(blocker: Blocker, { id, queue, state }: Job['job']): Componen
     case 'mixed_handlers':
     case 'missing_key':
     case 'blob_error':
+    case 'worker_problem':
     case 'entity_mismatch':
     case 'owner_silent':
     case 'lease_expired':

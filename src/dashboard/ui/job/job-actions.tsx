@@ -21,14 +21,15 @@ import { fetchOnce, isAllowed, mutate, session } from '../requests.ts'
 import { jobApiPath, jobPath, navigate } from '../routes.ts'
 import { ApprovalButtons } from './approval.tsx'
 
+const isOpen = ({ job, explanation }: Job): boolean => job.state === 'dlq' && !job.replayed && !explanation.replayedAs
+
 export async function replay(
   id: JobId,
   options: Pick<JobActionRequest, 'input' | 'fromStep' | 'resume' | 'reuseKeys'> = {},
 ): Promise<void> {
   // The first replay of a dead letter uses `once`, so that a later bulk replay skips the job. Further replays are
   // deliberate.
-  const { state, replayedAs } = (await fetchOnce<Job>(jobApiPath(id))).explanation
-  const once = state === 'dlq' && replayedAs === undefined
+  const once = isOpen(await fetchOnce<Job>(jobApiPath(id)))
   const { id: replayId } = await mutate<JobActionResult>(`${jobApiPath(id)}/replay`, { ...options, once })
   if (replayId === null) return
   navigate(jobPath(replayId))
@@ -210,7 +211,7 @@ function StepActions({ job: { job, explanation, openCalls, hasTriggeredHook } }:
         <ActionButton label="Replay remaining steps…" run={() => confirmResume(id)} />
       )}
       {isResumable && !hasTriggeredHook && (
-        <ActionButton label="Replay remaining steps" kind="main" run={() => resume(id)} />
+        <ActionButton label="Replay remaining steps" kind={job.replayed ? 'plain' : 'main'} run={() => resume(id)} />
       )}
       {approval && isAllowed('signal') && <ApprovalButtons job={job} wait={approval} />}
       {!isTerminal(state) && isAllowed('signal') && (
@@ -260,14 +261,13 @@ export function JobActions({ job: detail }: { job: Job }) {
   const removeChoice: Choice = { label: 'Remove…', run: () => confirmRemove(id), isDestructive: true }
   const newKeysChoice: Choice = { label: 'Replay with new keys…', run: () => confirmNewKeys(detail) }
   const choices = [...(isResumable ? [newKeysChoice] : []), ...(can.remove ? [removeChoice] : [])]
-  const needsReplay = state === 'dlq' && explanation.replayedAs === undefined
   return (
     <>
       {explanation.steps !== undefined && <StepActions job={detail} />}
       {can.replay && (
         <ActionButton
           label={hasResults ? 'Replay all steps' : 'Replay'}
-          kind={needsReplay && (!hasResults || hasTriggeredHook) ? 'main' : 'plain'}
+          kind={isOpen(detail) && (!hasResults || hasTriggeredHook) ? 'main' : 'plain'}
           run={replayAll}
         />
       )}

@@ -40,8 +40,9 @@ export function JobTable({ list }: { list: JobList }) {
   )
 }
 
-const StateCell = ({ job: { state, progress, waitingFor } }: { job: JobRow }) => (
-  <State state={state} waits={waitingFor}>
+const StateCell = ({ job: { state, progress, waitingFor, limit, replayed } }: { job: JobRow }) => (
+  <State state={state} waits={waitingFor} label={limit && 'waiting for limit'}>
+    {replayed && ', replayed'}
     {state === 'running' && isFraction(progress) && ` ${Math.round(progress * 100)} %`}
   </State>
 )
@@ -92,7 +93,14 @@ function Details({ job }: { job: JobRow }) {
   )
 }
 
-function renderWait({ waitingFor = [], updatedAt, runAt }: JobRow): ComponentChildren {
+function renderWait({ waitingFor = [], updatedAt, runAt, limit }: JobRow): ComponentChildren {
+  if (limit !== undefined)
+    return (
+      <>
+        <Text>{`${limit.isPaused ? 'paused ' : ''}limit “${limit.name}”`}</Text>, estimated start{' '}
+        <Time at={limit.estimatedStartAt} />
+      </>
+    )
   const kind = waitingFor[0]?.kind ?? 'start_time'
   if (kind === 'start_time' || kind === 'sleep')
     return (

@@ -1,8 +1,10 @@
 /** The findings at the top of the overview, most severe first, each with its suggested actions. */
+
 import { useSignal } from '@preact/signals'
 import type { Finding, FindingAction, Overview } from '../../api.ts'
 import { isAllowed } from '../requests.ts'
 import { href } from '../routes.ts'
+import { loadOptional } from '../screens/load-optional.ts'
 import { ActionButton } from './action-button.tsx'
 import { ViewButton } from './button.tsx'
 import { Icon } from './icon.tsx'
@@ -14,8 +16,14 @@ import { Clock } from './time.tsx'
 const COLLAPSED_COUNT = 5
 
 export function Findings({ overview }: { overview: Overview }) {
-  const { verdicts: findings, lookedAt } = overview
+  const { verdicts: findings, lookedAt, pendingChecks } = overview
   const isExpanded = useSignal(false)
+  if (findings.length === 0 && pendingChecks)
+    return (
+      <section class="findings">
+        <h1>Not checked yet: {pendingChecks.join(', ')}</h1>
+      </section>
+    )
   if (findings.length === 0)
     return (
       <section class="findings is-good">
@@ -32,8 +40,11 @@ export function Findings({ overview }: { overview: Overview }) {
     <section class="findings">
       <h1>{findings.length === 1 ? '1 problem needs attention' : `${findings.length} problems need attention`}</h1>
       <ul>
-        {(isExpanded.value ? findings : findings.slice(0, COLLAPSED_COUNT)).map((finding) => (
-          <FindingRow key={`${finding.kind} ${finding.subject} ${JSON.stringify(finding.acts)}`} {...finding} />
+        {(isExpanded.value ? findings : findings.slice(0, COLLAPSED_COUNT)).map((finding, index) => (
+          <FindingRow
+            key={`${finding.kind} ${finding.subject} ${finding.kind === 'worker_problem' && index} ${JSON.stringify(finding.acts)}`}
+            {...finding}
+          />
         ))}
         {findings.length > COLLAPSED_COUNT && (
           <li>
@@ -54,8 +65,8 @@ const EFFECTS: Partial<Record<Finding['kind'], string>> = {
 }
 
 function FindingRow({ kind, level, subject, text, advice, acts }: Finding) {
-  // A finding with buttons leads to a screen that has the next step.
-  const note = EFFECTS[kind] ?? (acts.length === 0 ? advice : null)
+  // A finding with buttons leads to a screen that has the next step. No screen can say why a worker is silent.
+  const note = EFFECTS[kind] ?? (acts.length === 0 || kind === 'worker_silent' ? advice : null)
   return (
     <li class={`is-${level}`}>
       <Icon name="warn" />
@@ -83,7 +94,7 @@ function FindingButton({ action, subject }: { action: FindingAction; subject: st
         <span class="visually-hidden"> {subject}</span>
       </a>
     )
-  return isAllowed('pause') ? (
-    <ActionButton label="Resume" about={subject} kind="main" run={() => resumeQueue(action.queue)} />
-  ) : null
+  const resume = async (): Promise<void> =>
+    action.kind === 'resume' ? resumeQueue(action.queue) : (await loadOptional()).confirmResumeLimit(action.limit)
+  return isAllowed('pause') ? <ActionButton label="Resume" about={subject} kind="main" run={resume} /> : null
 }

@@ -1,4 +1,6 @@
 /** Formats numbers, durations and times for display. */
+
+import { openCount } from '../../../core/replayed.ts'
 import { formatDuration, formatNumber } from '../../format.ts'
 import type { Count } from '../../job-api.ts'
 
@@ -72,3 +74,6 @@ export const fullTime = (at: number, zone: Zone): string =>
     second: '2-digit',
     timeZoneName: 'short',
   }).format(at)
+
+/** The dead letters of a count that were not replayed. */
+export const onlyOpen = (dead: Count): Count => ({ count: openCount(dead), isMore: dead.isMore })

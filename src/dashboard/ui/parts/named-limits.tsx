@@ -1,12 +1,25 @@
-/** The use of the named limits, which all queues share. */
-import type { Queues } from '../../api.ts'
+/** Shows, pauses and resumes the named limits, which all queues share. */
+import { signal } from '@preact/signals'
+import type { LimitRow } from '../../api.ts'
+import { isAllowed, mutate } from '../requests.ts'
+import { apiPath } from '../routes.ts'
+import { ActionButton } from './action-button.tsx'
+import { openDialog } from './dialog.tsx'
+import { SelectField } from './form.tsx'
 import { formatDuration, number } from './format.ts'
 import { type Column, None, Table } from './table.tsx'
+import { Text } from './text.tsx'
 import { Time } from './time.tsx'
+import { showToast } from './toast.tsx'
 
-type Row = NonNullable<Queues['limits']>[number]
+const DURATIONS = [
+  ['900000', '15 minutes'],
+  ['3600000', '1 hour'],
+  ['86400000', '24 hours'],
+  ['604800000', '7 days'],
+] as const
 
-const COLUMNS: readonly Column<Row>[] = [
+const COLUMNS: readonly Column<LimitRow>[] = [
   { head: 'Limit', phone: 'above', cell: ({ name }) => name },
   { head: 'Key', cell: ({ key }) => (key === null ? <None /> : <span title={key}>{key}</span>) },
   {
@@ -24,9 +37,72 @@ const COLUMNS: readonly Column<Row>[] = [
   { head: 'Pause ends', cell: ({ pausedUntil }) => (pausedUntil === null ? <None /> : <Time at={pausedUntil} />) },
 ]
 
-export const NamedLimits = ({ limits }: { limits: readonly Row[] }) => (
+const describe = ({ name, key }: LimitRow): string => (key === null ? `limit ${name}` : `key ${key} of limit ${name}`)
+
+const ACTIONS: Column<LimitRow> = {
+  head: 'Actions',
+  isHeaderHidden: true,
+  isNumber: true,
+  cell: (row) =>
+    row.isRedacted ? (
+      row.pausedUntil !== null && (
+        <ActionButton
+          label="Resume all…"
+          about={`keys of limit ${row.name}`}
+          run={() => confirmResumeLimit(row.name)}
+        />
+      )
+    ) : row.pausedUntil === null ? (
+      <ActionButton label="Pause…" about={describe(row)} run={() => confirmPause(row)} />
+    ) : (
+      <ActionButton label="Resume" about={describe(row)} run={() => resume(row)} />
+    ),
+}
+
+export const NamedLimits = ({ limits }: { limits: readonly LimitRow[] }) => (
   <section class="named-limits">
     <h2>Named limits</h2>
-    <Table name="Named limits" columns={COLUMNS} rows={limits} keyOf={(row) => String(limits.indexOf(row))} />
+    <Table
+      name="Named limits"
+      columns={isAllowed('pause') ? [...COLUMNS, ACTIONS] : COLUMNS}
+      rows={limits}
+      keyOf={(row) => (row.isRedacted ? String(limits.indexOf(row)) : describe(row))}
+    />
   </section>
 )
+
+async function resume({ name, key }: { name: string; key?: string | null }): Promise<void> {
+  await mutate(apiPath('limits', name), { key, paused: false })
+  showToast(`Resumed ${name}.`)
+}
+
+export function confirmResumeLimit(name: string): void {
+  openDialog({
+    title: `Resume ${name}?`,
+    body: <p>This ends the long pauses of all keys of this limit. To resume a single key, run holdfast limits.</p>,
+    label: 'Resume limit',
+    run: () => resume({ name }),
+  })
+}
+
+const duration = signal('')
+
+function confirmPause(row: LimitRow): void {
+  duration.value = DURATIONS[0][0]
+  openDialog({
+    title: `Pause ${row.name}?`,
+    body: (
+      <>
+        <p>
+          In all queues, jobs that take from <Text>{describe(row)}</Text> will wait until the pause ends.
+        </p>
+        <SelectField label="Duration" choice={duration} options={DURATIONS} />
+      </>
+    ),
+    label: 'Pause limit',
+    run: async () => {
+      await mutate(apiPath('limits', row.name), { key: row.key, paused: true, forMs: Number(duration.value) })
+      showToast(`Paused ${row.name}.`, { undo: () => resume(row) })
+    },
+  })
+}

@@ -65,13 +65,21 @@ export function StateIcon({ state, size = 16 }: { state: JobState; size?: number
   )
 }
 
+interface StateProps {
+  readonly state: JobState
+  readonly waits?: Waits
+  /** Replaces the label of the state or wait. */
+  readonly label?: string | undefined
+  readonly children?: ComponentChildren
+}
+
 /** The icon and label. `children` follows the label, such as `40 %`. */
-export function State({ state, waits, children }: { state: JobState; waits?: Waits; children?: ComponentChildren }) {
+export function State({ state, waits, label, children }: StateProps) {
   return (
     <span class={`state is-${state}`}>
       <StateIcon state={state} />
       <span>
-        {waitLabel(waits) ?? STATE_LABELS[state]}
+        {label ?? waitLabel(waits) ?? STATE_LABELS[state]}
         {children}
       </span>
     </span>

@@ -3,14 +3,14 @@ import type { ListedWorker } from '../../../worker/worker-list.ts'
 import { formatAge, number } from './format.ts'
 import { Table } from './table.tsx'
 
-export function WorkerState({ worker: { isAlive, isStopping, isLoading, lastBeatMs } }: { worker: ListedWorker }) {
+export function WorkerState({
+  worker: { isAlive, isStopping, isLoading, isPaused, lastBeatMs, problems },
+}: {
+  worker: ListedWorker
+}) {
   if (!isAlive) return <span class="queue-state is-bad">no heartbeat for {formatAge(lastBeatMs)}</span>
-  if (isLoading) return <span class="queue-state is-warn">loading</span>
-  return isStopping ? (
-    <span class="queue-state is-warn">stopping</span>
-  ) : (
-    <span class="queue-state is-good">online</span>
-  )
+  const state = isLoading ? 'loading' : isPaused ? 'paused' : isStopping ? 'stopping' : problems && 'degraded'
+  return <span class={state ? 'queue-state is-warn' : 'queue-state is-good'}>{state || 'online'}</span>
 }
 
 /** A loading worker can have the id of its dead predecessor. */

@@ -6,7 +6,7 @@
 import { listNames } from '../../../explain/wording.ts'
 import { byFirstCause, type CauseGroup } from '../../cause-groups.ts'
 import type { CauseInfo, Causes, Job } from '../../job-api.ts'
-import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
+import { actOnCause, Cause, causesPollInterval, ReplayCause } from '../job/cause-parts.tsx'
 import { FailureText } from '../job/failure.tsx'
 import { JobRows, RefreshButton, useJobList } from '../job/job-rows.tsx'
 import { ActionButton } from '../parts/action-button.tsx'
@@ -63,16 +63,11 @@ function CauseDetails({ cause, causes }: { cause: CauseInfo; causes: Causes }) {
             {!isOver && 'At least '}
             {plural(count, 'dead letter')} of <Text>{types.join(', ')}</Text>, first seen <Time at={firstAt} />, last
             seen <Time at={lastAt} />
+            {cause.replayed !== undefined && `, ${number(cause.replayed)} replayed`}
           </>
         }
       >
-        {isAllowed('replay') && !hasRelatedErrors && (
-          <ActionButton
-            label={`Replay ${number(count)}${isOver ? '' : '+'}…`}
-            kind="main"
-            run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
-          />
-        )}
+        {!hasRelatedErrors && <ReplayCause cause={cause} scan={{ nowMs, isOver }} kind="main" />}
         {isAllowed('remove') && (
           <ActionButton
             label={hasRelatedErrors ? `Remove ${number(count)}…` : 'Remove…'}
@@ -121,15 +116,14 @@ function RelatedErrors({ group, causes: { nowMs, isOver } }: { group: CauseGroup
       head: 'Actions',
       isHeaderHidden: true,
       phone: 'above',
-      cell: (cause) =>
-        isAllowed('replay') && (
-          <ActionButton
-            label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
-            about={cause.types.join(', ')}
-            kind={(hasCallers ? cause.role === 'caller' : cause === group) ? 'main' : 'plain'}
-            run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
-          />
-        ),
+      cell: (cause) => (
+        <ReplayCause
+          cause={cause}
+          scan={{ nowMs, isOver }}
+          about={cause.types.join(', ')}
+          kind={(hasCallers ? cause.role === 'caller' : cause === group) ? 'main' : 'plain'}
+        />
+      ),
     },
   ]
   return (

@@ -3,11 +3,11 @@
  * group.
  */
 import { useLocation } from 'preact-iso/router'
+import { sumReplayed } from '../../../core/replayed.ts'
 import { byFirstCause, type CauseGroup } from '../../cause-groups.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { causeFilter, causesApiPath } from '../../server/preload.ts'
-import { actOnCause, Cause, causesPollInterval } from '../job/cause-parts.tsx'
-import { ActionButton } from '../parts/action-button.tsx'
+import { Cause, causesPollInterval, ReplayCause } from '../job/cause-parts.tsx'
 import { number, plural } from '../parts/format.ts'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
@@ -15,7 +15,7 @@ import { Spark } from '../parts/spark.tsx'
 import { type Column, RowLink, Table } from '../parts/table.tsx'
 import { Text } from '../parts/text.tsx'
 import { Time } from '../parts/time.tsx'
-import { isAllowed, useResource } from '../requests.ts'
+import { useResource } from '../requests.ts'
 import { buildPath, href } from '../routes.ts'
 
 /**
@@ -51,6 +51,7 @@ const ActiveFilter = ({ filterText }: { filterText: string }) => (
 
 function CauseList({ causes: { causes, looked, isOver, nowMs } }: { causes: Causes }) {
   const total = causes.reduce((sum, { count }) => sum + count, 0)
+  const replayed = sumReplayed(causes)
   const groups = byFirstCause(causes)
   if (total === 0 && isOver)
     return (
@@ -62,6 +63,7 @@ function CauseList({ causes: { causes, looked, isOver, nowMs } }: { causes: Caus
     <>
       <p class="muted lead" role="status">
         {plural(total, 'dead letter')} in {plural(groups.length, 'error group')}
+        {replayed > 0 && `: ${number(total - replayed)} open, ${number(replayed)} replayed`}
         {!isOver && `. Still scanning: ${number(looked)} checked so far.`}
       </p>
       <Table
@@ -96,7 +98,16 @@ const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseGrou
       <Types types={[...new Set([...types, ...consequences.flatMap((each) => each.types)])]} />
     ),
   },
-  { head: 'Jobs', isNumber: true, cell: ({ total }) => <b>{number(total)}</b> },
+  {
+    head: 'Jobs',
+    isNumber: true,
+    cell: ({ total, open }) => (
+      <>
+        <b>{number(open)}</b>
+        {open < total && <span class="muted"> open of {number(total)}</span>}
+      </>
+    ),
+  },
   { head: 'Last seen', cell: ({ lastAt }) => <Time at={lastAt} /> },
   { head: 'Last 24 h', phone: 'none', cell: ({ lastDay }) => <Spark values={lastDay} label="Dead letters per hour" /> },
   {
@@ -104,19 +115,12 @@ const causeColumns = (nowMs: number, isOver: boolean): readonly Column<CauseGrou
     isHeaderHidden: true,
     phone: 'above',
     cell: (cause) =>
-      cause.consequences.length > 0 ? (
+      cause.consequences.length > 0 && (cause.open > 0 || !isOver) ? (
         <a class="button is-plain" href={href(causePath(cause))}>
           Review<Text as="span" class="visually-hidden">{` ${cause.text}`}</Text>
         </a>
       ) : (
-        isAllowed('replay') &&
-        !isCatchAll(cause) && (
-          <ActionButton
-            label={`Replay ${number(cause.count)}${isOver ? '' : '+'}…`}
-            about={cause.text}
-            run={() => actOnCause('replay', cause, { asOf: nowMs, isOver })}
-          />
-        )
+        !isCatchAll(cause) && <ReplayCause cause={cause} scan={{ nowMs, isOver }} about={cause.text} />
       ),
   },
 ]

@@ -67,7 +67,9 @@ function Screen({ job: detail }: { job: Job }) {
         title={
           <>
             <Text>{job.label === undefined ? type : `${type}: ${job.label}`}</Text>{' '}
-            <State state={state} waits={job.waitingFor} />
+            <State state={state} waits={job.waitingFor} label={detail.explanation.limit && 'waiting for limit'}>
+              {job.replayed && ', replayed'}
+            </State>
           </>
         }
         subtitle={

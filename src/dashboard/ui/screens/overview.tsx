@@ -4,7 +4,7 @@ import { showBytes } from '../../format.ts'
 import type { JobRow } from '../../job-api.ts'
 import { LazyChart } from '../parts/chart.tsx'
 import { Findings } from '../parts/findings.tsx'
-import { compactNumber, count, formatDuration, number, rate } from '../parts/format.ts'
+import { compactNumber, count, formatDuration, number, onlyOpen, rate } from '../parts/format.ts'
 import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Empty, Loaded } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
@@ -129,8 +129,10 @@ function Charts({ overview, hours }: { overview: Overview; hours: number | 'auto
   )
 }
 
-function TopErrors({ overview: { causes, counts } }: { overview: Overview }) {
-  const { dlq } = counts
+function TopErrors({ overview }: { overview: Overview }) {
+  const dlq = onlyOpen(overview.counts.dlq)
+  const causes = overview.causes.filter((cause) => onlyOpen(cause).count > 0)
+  const hasOpen = dlq.count > 0 || dlq.isMore
   return (
     <section>
       <h2>Top errors</h2>
@@ -144,8 +146,10 @@ function TopErrors({ overview: { causes, counts } }: { overview: Overview }) {
           columns={CAUSE_COLUMNS}
         />
       )}
-      {causes.length === 0 && dlq.count === 0 && <p class="muted">No dead letters.</p>}
-      {causes.length === 0 && dlq.count > 0 && (
+      {causes.length === 0 && !hasOpen && (
+        <p class="muted">No {overview.counts.dlq.replayed && 'open '}dead letters.</p>
+      )}
+      {causes.length === 0 && hasOpen && (
         <a href={href('/dead')}>{dlq.count === 1 ? '1 dead letter' : `${count(dlq)} dead letters`}</a>
       )}
     </section>
@@ -162,7 +166,7 @@ const CAUSE_COLUMNS: readonly Column<Overview['causes'][number]>[] = [
       </>
     ),
   },
-  { head: 'Dead letters', isNumber: true, cell: count },
+  { head: 'Dead letters', isNumber: true, cell: (cause) => count(onlyOpen(cause)) },
 ]
 
 const SlowestTypes = ({ types }: { types: Overview['slowest'] }) => (

@@ -182,7 +182,13 @@ function NewestJobs({ queue }: { queue: string }) {
             opens={({ id }) => jobPath(id)}
             columns={[
               { head: 'Job', cell: ({ id }) => <JobLink id={id} /> },
-              { head: 'State', isWide: true, cell: (job) => <State state={job.state} waits={job.waitingFor} /> },
+              {
+                head: 'State',
+                isWide: true,
+                cell: (job) => (
+                  <State state={job.state} waits={job.waitingFor} label={job.limit && 'waiting for limit'} />
+                ),
+              },
               { head: 'Enqueued', isNumber: true, cell: ({ createdAt }) => <Time at={createdAt} /> },
             ]}
           />

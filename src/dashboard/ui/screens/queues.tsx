@@ -1,11 +1,12 @@
 /** The list of queues. Queues that need attention come first. */
 
 import { useSignal } from '@preact/signals'
-import type { QueueRow, Queues } from '../../api.ts'
+import type { FunctionComponent } from 'preact'
+import lazy, { ErrorBoundary } from 'preact-iso/lazy'
+import type { LimitRow, QueueRow, Queues } from '../../api.ts'
 import type { Count } from '../../job-api.ts'
-import { count, formatDuration, number, plural } from '../parts/format.ts'
-import { NamedLimits } from '../parts/named-limits.tsx'
-import { Empty, polledScreen } from '../parts/notice.tsx'
+import { count, formatDuration, number, onlyOpen, plural } from '../parts/format.ts'
+import { Empty, LoadFailure, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { Spark } from '../parts/spark.tsx'
 import { type Column, None, RowLink, Table } from '../parts/table.tsx'
@@ -18,6 +19,7 @@ import {
   waitingJobsPath,
 } from '../queue-state.ts'
 import { buildPath, href } from '../routes.ts'
+import { loadOptional } from './load-optional.ts'
 
 const EVERY_MS = 2_000
 const SHOW_FILTER_ABOVE = 12
@@ -28,7 +30,17 @@ const SEVERITY = { bad: 2, warn: 1, good: 0, quiet: 0 } as const
 
 type Row = QueueRow & { readonly state: QueueState }
 
-export const QueuesScreen = polledScreen('queues', EVERY_MS, ({ queues, verdicts, nowMs, limits }: Queues) => {
+type LimitsSection = FunctionComponent<{ limits: readonly LimitRow[] }>
+
+const NamedLimits = lazy(() =>
+  loadOptional().then<LimitsSection, LimitsSection>(
+    (loaded) => loaded.NamedLimits,
+    () => LoadFailure,
+  ),
+)
+
+export const QueuesScreen = polledScreen('queues', EVERY_MS, ({ queues, verdicts, nowMs, ...more }: Queues) => {
+  const { limits, pendingChecks } = more
   const filter = useSignal('')
   const rows = queues.map((queue) => ({ ...queue, state: queueState(queue, verdicts, nowMs) }))
   rows.sort((a, b) => SEVERITY[b.state.level] - SEVERITY[a.state.level])
@@ -36,7 +48,7 @@ export const QueuesScreen = polledScreen('queues', EVERY_MS, ({ queues, verdicts
   return (
     <>
       <ScreenHeader
-        title={queuesHeadline(queues, verdicts)}
+        title={queuesHeadline(queues, verdicts, pendingChecks !== undefined)}
         subtitle={rows.length === 0 ? null : plural(rows.length, 'queue')}
       >
         {rows.length > SHOW_FILTER_ABOVE && (
@@ -63,7 +75,11 @@ export const QueuesScreen = polledScreen('queues', EVERY_MS, ({ queues, verdicts
       {matchingRows.length > SHOWN_MAX && (
         <p class="muted">{plural(matchingRows.length - SHOWN_MAX, 'more queue')}. Use the filter to find them.</p>
       )}
-      {limits !== undefined && <NamedLimits limits={limits} />}
+      {limits !== undefined && (
+        <ErrorBoundary>
+          <NamedLimits limits={limits} />
+        </ErrorBoundary>
+      )}
     </>
   )
 })
@@ -76,7 +92,7 @@ const NoQueues = () => (
   </Empty>
 )
 
-const countCell = (value: Count) => (value.count === 0 ? <None /> : count(value))
+const countCell = (value: Count) => (value.count === 0 && !value.isMore ? <None /> : count(value))
 
 const COLUMNS: readonly Column<Row>[] = [
   {
@@ -113,7 +129,7 @@ const COLUMNS: readonly Column<Row>[] = [
       return waiting.count === 0 ? <None /> : <a href={href(waitingJobsPath(row.queue))}>{countCell(waiting)}</a>
     },
   },
-  { head: 'Dead letters', isNumber: true, cell: ({ counts }) => countCell(counts.dlq) },
+  { head: 'Dead letters', isNumber: true, cell: ({ counts }) => countCell(onlyOpen(counts.dlq)) },
   {
     head: 'Throughput (1 h)',
     phone: 'none',

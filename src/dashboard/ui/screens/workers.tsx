@@ -1,4 +1,6 @@
 /** The workers screen: workers grouped by release, with their heartbeats, queues and running jobs. */
+
+import { describeProblem } from '../../../core/worker-problem.ts'
 import type { Workers } from '../../api.ts'
 import { Fact } from '../parts/fact.tsx'
 import { formatAge, joinNames, number, plural } from '../parts/format.ts'
@@ -6,6 +8,7 @@ import { RUNNING_JOB_COLUMNS } from '../parts/job-link.tsx'
 import { Banner, Empty, polledScreen } from '../parts/notice.tsx'
 import { ScreenHeader } from '../parts/screen-header.tsx'
 import { type Column, Table } from '../parts/table.tsx'
+import { Text } from '../parts/text.tsx'
 import { Since } from '../parts/time.tsx'
 import { Slots, WorkerState, workerKey } from '../parts/worker-rows.tsx'
 import { cores, memory, USAGE_COLUMNS, UsageTables } from '../parts/worker-usage.tsx'
@@ -13,6 +16,7 @@ import { jobPath } from '../routes.ts'
 
 const EVERY_MS = 3_000
 const TYPES_SHOWN = 40
+const PROBLEMS_SHOWN = 5
 
 export const WorkersScreen = polledScreen('workers', EVERY_MS, ({ workers }: Workers) => {
   const alive = workers.filter(({ isAlive }) => isAlive)
@@ -26,6 +30,7 @@ export const WorkersScreen = polledScreen('workers', EVERY_MS, ({ workers }: Wor
       />
       {workers.length === 0 && <NoWorkers />}
       <UnresponsiveNotice workers={workers.filter(({ isAlive }) => !isAlive)} />
+      <Problems workers={alive} limit={PROBLEMS_SHOWN} />
       <HandlerLossNotice types={typesLosingHandlers(workers)} />
       {byRelease(workers).map((group) => (
         <Release key={group.release} {...group} />
@@ -56,6 +61,20 @@ function UnresponsiveNotice({ workers }: { workers: readonly WorkerRow[] }) {
     </Banner>
   )
 }
+
+const Problems = ({ workers, limit }: { workers: readonly WorkerRow[]; limit?: number }) => (
+  <>
+    {workers
+      .flatMap(({ id, problems = [] }) => problems.map((problem) => `${id} ${describeProblem(problem)}`))
+      .sort()
+      .slice(0, limit)
+      .map((text) => (
+        <Banner key={text} class="status-banner is-warn">
+          <Text>{text}</Text>
+        </Banner>
+      ))}
+  </>
+)
 
 const HandlerLossNotice = ({ types }: { types: readonly string[] }) =>
   types.length === 0 ? null : (
@@ -98,6 +117,7 @@ function Details({ worker }: { worker: WorkerRow }) {
   const { childMemoryMb = 0, childCpuCores } = worker
   return (
     <>
+      <Problems workers={[worker]} />
       <div class="columns is-two">
         <section>
           <h2>Running jobs</h2>
@@ -190,10 +210,15 @@ function workersHeadline(workers: readonly WorkerRow[]): string {
     return unresponsive.length === 1
       ? `${first.id} has not sent a heartbeat for ${formatAge(first.lastBeatMs)}`
       : `${plural(unresponsive.length, 'worker')} are unresponsive: ${joinNames(unresponsive.slice(0, 3).map(({ id }) => id))}${unresponsive.length > 3 ? ' …' : ''}`
+  const degraded = workers.filter(({ problems }) => problems).length
+  if (degraded > 0) return `${plural(degraded, 'worker')} ${degraded === 1 ? 'reports' : 'report'} a problem`
   const loading = workers.filter(({ isLoading }) => isLoading).length
   if (loading > 0) return `${plural(loading, 'worker')} ${loading === 1 ? 'is' : 'are'} loading handler modules`
   const stopping = workers.filter(({ isStopping }) => isStopping).length
   if (stopping === workers.length) return 'All workers are stopping'
+  const paused = workers.filter(({ isPaused }) => isPaused).length
+  if (paused > 0 && stopping === 0)
+    return `${paused} of ${plural(workers.length, 'worker')} ${paused === 1 ? 'is' : 'are'} paused`
   return stopping === 0
     ? `${plural(workers.length, 'worker')} online`
     : `${stopping} of ${workers.length} workers ${stopping === 1 ? 'is' : 'are'} stopping`

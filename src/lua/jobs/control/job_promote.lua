@@ -1,11 +1,12 @@
--- Makes scheduled and retrying jobs due now.
+-- Makes scheduled and retrying jobs due now. An id may be followed by a line feed and the job's `releasedBy`.
 --
 --! keys: meta definitions runs ready scheduled retrying waiting_index deadlines steps step_index feed
 --! args per job:
---!   id
+--!   id  or the marker `/keep-waits`, which gets no code. After it, suspended jobs are left unchanged
 --! returns: a `PromoteCode` per job
 --! flags: allow-oom
 
+local clock = require('lib/clock')
 local job_record = require('lib/job_record')
 local permissions = require('lib/permissions')
 local add_waiting = require('jobs/waiting/add_waiting')
@@ -14,7 +15,9 @@ local feed_moves = require('streams/feed_moves')
 local partition_queue = Variant.TOPIC and require('topics/partition_queue')
 
 -- Returns the job's `PromoteCode`.
-local function promote_job(queue, id)
+local function promote_job(queue, argument, keeps_waits)
+  local id, released_by = string.match(argument, '^(.*)\n(%d+)$')
+  id = id or argument
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
   if not definition then return PromoteCode.NOT_FOUND end
   local header, stored_run = job_record.parse_header(definition), run_record and job_record.parse_run(run_record)
@@ -24,13 +27,18 @@ local function promote_job(queue, id)
   local scheduled_at = redis.call('ZSCORE', Key.scheduled, member)
   -- A job with this score waits for another job to finish, not for a time.
   if scheduled_at == Time.NEVER then return PromoteCode.INVALID_STATE end
+  local is_suspended = scheduled_at and stored_run and stored_run.state == RunState.WAITING
+  if is_suspended and keeps_waits then return PromoteCode.INVALID_STATE end
+  if released_by then
+    local is_released = stored_run and scheduled_at and tonumber(scheduled_at) > clock.now
+    if not is_released or Token.epoch(stored_run.token) ~= released_by then return PromoteCode.INVALID_STATE end
+  end
   local removed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
   if removed_count == 0 then return PromoteCode.INVALID_STATE end
 
   local run = stored_run or add_waiting.first_run(header)
   -- A job that is suspended in a sleep or wait step gets a signal with an empty name, which ends that step.
-  local is_suspended = scheduled_at and run.state == RunState.WAITING
-  if is_suspended then
+  if is_suspended and not released_by then
     -- A signal is `<name as JSON>\n<value>`.
     checkpoint_store.signal(checkpoint_store.open(id), '""\n' .. Encoding.UNDEFINED)
   end
@@ -47,9 +55,13 @@ if Variant.TOPIC then partition_queue.check_keys() end
 permissions.check(Key.definitions, permissions.MOVE_COMMANDS)
 local queue = { move_feed = feed_moves.recorder }
 
-local codes = {}
-for index, id in ipairs(ARGV) do
-  codes[index] = promote_job(queue, id)
+local codes, keeps_waits = {}, false
+for _, id in ipairs(ARGV) do
+  if id == '/keep-waits' then
+    keeps_waits = true
+  else
+    codes[#codes + 1] = promote_job(queue, id, keeps_waits)
+  end
 end
 checkpoint_store.save()
 feed_moves.write() -- the state changes that `make_due` has buffered for the job event feed

@@ -1,6 +1,7 @@
 -- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift.
 --
 --! keys per queue: meta fifo ready scheduled retrying leases completed cancelled dlq parked blocked_children
+--!   step_index closed_step_index
 --! returns: one flat list, with these values per queue
 --!   paused   1 or 0
 --!   orphans  the entries that were dropped because their job did not exist
@@ -9,13 +10,14 @@
 --!   now      the server's time
 --!   blocked  the scheduled jobs that wait for parents, their deduplication key or their sequence
 --!   due      two values: the scheduled jobs and the retries that are due
+--!   replayed the dead letters that were replayed
 --! flags: no-writes
 
 local clock = require('lib/clock')
 local count_due = require('lib/count_due')
 local queue_pause = require('limits/queue_pause')
 
-local KEYS_PER_QUEUE = 11
+local KEYS_PER_QUEUE = 13
 -- These bound the search for the oldest runnable job.
 local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
 
@@ -60,7 +62,8 @@ end
 
 local function read_stats(first_key)
   local meta, fifo, ready, scheduled, retrying, leases, completed, cancelled, dlq, parked, blocked_children =
-    unpack(KEYS, first_key, first_key + KEYS_PER_QUEUE - 1)
+    unpack(KEYS, first_key, first_key + KEYS_PER_QUEUE - 3)
+  local step_index, closed_step_index = unpack(KEYS, first_key + KEYS_PER_QUEUE - 2, first_key + KEYS_PER_QUEUE - 1)
   local pause, placeholder_count, orphan_count, follow_up_count, has_sequences = unpack(redis.call(
     'HMGET', meta, Meta.PAUSE, Meta.PLACEHOLDER_COUNT, Meta.ORPHAN_COUNT, Meta.FOLLOW_UP_COUNT, Meta.HAS_SEQUENCES
   ))
@@ -84,6 +87,7 @@ local function read_stats(first_key)
   -- Jobs that wait for an earlier job of their sequence have no counter, because an older release that cancels one
   -- would not update it. Blocked jobs of every kind are scheduled at `Time.NEVER`, so count those instead.
   if has_sequences then blocked_count = redis.call('ZCARD', scheduled) - count_due.count(scheduled, Time.NEVER - 1) end
+  local dead_count = redis.call('ZCARD', dlq)
   return {
     queue_pause.is_active(pause) and 1 or 0,
     tonumber(orphan_count) or 0,
@@ -93,12 +97,13 @@ local function read_stats(first_key)
     redis.call('ZCARD', leases),
     redis.call('ZCARD', completed),
     redis.call('ZCARD', cancelled),
-    redis.call('ZCARD', dlq),
+    dead_count,
     oldest or '',
     clock.now_text,
     blocked_count,
     due_counts[scheduled] or 0,
     due_counts[retrying] or 0,
+    dead_count > 0 and require('steps/count_replayed').count(meta, step_index, closed_step_index) or 0,
   }
 end
 

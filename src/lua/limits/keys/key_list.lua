@@ -15,7 +15,7 @@
 --!   cursor       the short digest after which the page starts, or empty
 --!   waiting_max  the highest count of waiting jobs to report
 --! args per requested key:
---!   key
+--!   key  the empty key stands for the jobs without a key
 --! returns:
 --!   next_cursor  empty on the last page
 --!   is_partial   1 if some runnable jobs were not examined
@@ -29,6 +29,7 @@ local key_labels = require('limits/keys/key_labels')
 local key_policy = require('limits/keys/key_policy')
 local key_state = require('limits/keys/key_state')
 local parked_jobs = require('limits/parked_jobs')
+local token_bucket = require('limits/token_bucket')
 local type_labels = require('limits/type_labels')
 
 local FRONT_JOBS_MAX = 1000 -- jobs examined at the front of the queue
@@ -56,7 +57,7 @@ end
 -- Counts the jobs at the front of `Key.fifo` and `Key.ready`. Returns whether jobs with a key may lie beyond.
 local function count_unparked()
   for _, job in ipairs((job_keys.read_runnable(FRONT_JOBS_MAX))) do
-    if job.key ~= '' then add_waiting(track_key(job.key), 1, job.order) end
+    add_waiting(track_key(job.key), 1, job.order)
   end
   if redis.call('ZCARD', Key.ready) > FRONT_JOBS_MAX then return true end
   local next_entry = redis.call('LINDEX', Key.fifo, FRONT_JOBS_MAX)
@@ -79,7 +80,7 @@ local function count_parked_by_type()
         local definition = redis.call('HGET', Key.definitions, Parked.id(member)) or ''
         local key = type_labels.parse_concurrency_key(definition)
         definitions_left, bytes = definitions_left - 1, bytes + #definition
-        if key then add_waiting(track_key(key), 1, Parked.order(member)) end
+        add_waiting(track_key(key or ''), 1, Parked.order(member))
       end
       counted[group] = true
     end
@@ -174,6 +175,14 @@ local function find_blocker(state, running_count)
   return next_token_at and BlockerCode.RATE or '', next_token_at
 end
 
+-- Returns how many of the key's waiting jobs may start now.
+local function count_startable(usage, state)
+  if state.paused_until then return 0 end
+  local slots = math.max(0, (state.max or math.huge) - usage.running)
+  local tokens = state.rate and token_bucket.available_tokens(state.rate, state.debt) or math.huge
+  return math.min(usage.waiting, tonumber(waiting_max), slots, tokens)
+end
+
 -- Adds the key's parked jobs to `usage`, and returns the key's row. A value that does not apply is empty.
 local function build_row(usage, state)
   count_parked(usage, usage.digest)
@@ -191,6 +200,7 @@ local function build_row(usage, state)
     key_state.format_override(state),
     state.paused_until and state.paused_since or '',
     state.pause_details or '',
+    count_startable(usage, state),
   }
 end
 

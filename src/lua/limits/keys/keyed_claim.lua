@@ -141,6 +141,10 @@ local function report_stop_reason(limits, policy, allowance, may_have_more, resu
   local is_queue_limit_reached = #result.ids >= allowance.total
   if #result.ids >= allowance.requested then
     result.has_more = not is_queue_limit_reached and (may_have_more or has_waiting_jobs())
+    if queue_limits.took_last_token(allowance, #result.ids) and (may_have_more or has_waiting_jobs()) then
+      result.throttle = queue_limits.queue_throttle(limits, allowance)
+    end
+    return
   elseif is_queue_limit_reached then
     if may_have_more or has_waiting_jobs() then result.throttle = queue_limits.queue_throttle(limits, allowance) end
   elseif may_have_more then

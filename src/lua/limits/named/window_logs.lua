@@ -23,8 +23,18 @@ local function used_in(window)
   return used
 end
 
--- Returns the caller's windows, and removes expired buckets.
+-- Returns the windows of the latest call, which come first.
+local function latest_windows(state)
+  local own = {}
+  for _, window in ipairs(state.windows) do
+    if window.definedAt == state.windows[1].definedAt then table.insert(own, window) end
+  end
+  return own
+end
+
+-- Returns the caller's windows. They may share a log until `drop_expired` has copied it.
 local function define(state, defined)
+  if #defined == 0 then return latest_windows(state) end
   local stored, longest = {}, { perMs = 0, log = {} }
   for _, window in ipairs(state.windows) do
     stored[window.perMs] = window
@@ -40,15 +50,18 @@ local function define(state, defined)
   for _, window in ipairs(state.windows) do
     if stored[window.perMs] and window.definedAt + span_of(window) > state.at then table.insert(all, window) end
   end
-  for _, window in ipairs(all) do
+  state.windows = all
+  return own
+end
+
+local function drop_expired(state)
+  for _, window in ipairs(state.windows) do
     local log, cutoff = {}, state.at - span_of(window)
     for _, bucket in ipairs(window.log) do
       if bucket[1] > cutoff then table.insert(log, { bucket[1], bucket[2] }) end
     end
     window.log = log
   end
-  state.windows = all
-  return own
 end
 
 local function count(state, units)
@@ -86,7 +99,7 @@ end
 local function free_at(state, windows, units, step)
   local latest = 0
   for _, window in ipairs(windows) do
-    local span, per_round = span_of(window), window.limit - window.limit % step
+    local span, per_round = span_of(window), window.limit - window.limit % math.min(step, window.limit)
     local rounds = math.floor((units - 1) / per_round)
     local missing = used_in(window) + units - rounds * per_round - window.limit
     local time = math.max(state.at, state.pausedUntil)
@@ -100,4 +113,12 @@ local function free_at(state, windows, units, step)
   return latest
 end
 
-return { span_of = span_of, define = define, count = count, refund = refund, room = room, free_at = free_at }
+return {
+  span_of = span_of,
+  define = define,
+  drop_expired = drop_expired,
+  count = count,
+  refund = refund,
+  room = room,
+  free_at = free_at,
+}

@@ -5,7 +5,7 @@
  */
 import { invalidArgument } from '../../../../core/errors.ts'
 import { KEY_WAITING_MAX, type KeyUsage, type Reply, type Request } from '../../../protocol/index.ts'
-import { keyBlockerOf } from '../../../shared/key-flow.ts'
+import { keyAllowance, keyBlockerOf } from '../../../shared/key-flow.ts'
 import {
   AFTER_LABELS,
   concurrencyKeyOf,
@@ -13,6 +13,7 @@ import {
   keyWithLabels,
   labelType,
   listDeferredTypes,
+  NO_KEY,
   typeLabel,
 } from '../../jobs/deferred-types.ts'
 import { groupBy, type Plan, read } from '../../plan.ts'
@@ -58,11 +59,27 @@ export function* listKeys(request: Request<'key.list'>): Plan<Reply<'key.list'>>
     }
   })
   if (keys !== null) return { keys: usage, cursor: null, isPartial }
-  return {
+  const reply = {
     keys: usage.filter(isInUse),
     cursor: listedKeys.length > limit ? CURSOR_PREFIX + page.at(-1) : null,
     isPartial,
   }
+  if (!request.withDemand) return reply
+  const startable = usage.reduce(
+    (sum, each) => sum + Math.min(each.waiting, keyAllowance(table.get(each.key), each.running, now)),
+    0,
+  )
+  const keyless = (unindexedJobs.get(null)?.length ?? 0) + (yield* countParkedKeyless(queue, types))
+  return { ...reply, demand: { startable, keyless } }
+}
+
+function* countParkedKeyless(queue: string, types: readonly string[]): Plan<number> {
+  const labels = [NO_KEY, ...types.map((type) => keyedLabel(type, null))]
+  const counts = yield* read<{ jobs: number }>(
+    'key_count',
+    labels.map((key) => ({ queue, key, limit: KEY_WAITING_MAX })),
+  )
+  return counts.reduce((sum, { jobs }) => sum + jobs, 0)
 }
 
 /** Pages through the keys that have an override or a pause, so a page can be empty and still have a cursor. */

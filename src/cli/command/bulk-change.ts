@@ -1,0 +1,47 @@
+/** `cancel --all` and `retry --all`, which change every job that matches a filter. */
+
+import type { BulkResult } from '../../index.ts'
+import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
+import { defined, missingArgument, requireFlag, statesFlag, UsageError } from '../input/arguments.ts'
+import { findQueue } from '../input/find-queue.ts'
+import { showNumber } from '../output/text.ts'
+import { parseFilter, SELECTION_FLAGS } from './jobs.ts'
+
+export const BULK_FLAGS = {
+  all: { type: 'boolean', meaning: 'instead of an ID: every job that matches the following flags' },
+  ...SELECTION_FLAGS,
+  'dry-run': { type: 'boolean', meaning: 'with --all: only count the jobs' },
+} as const
+
+const WORDING = {
+  cancelMany: { done: 'cancelled', skipped: 'finished in the meantime' },
+  retryNowMany: { done: 'made ready', skipped: 'sleeps, waits and timers, or changed in the meantime' },
+} as const
+
+/** A filter needs `--all`, so that a script with an empty `$ID` cannot change a whole queue. */
+export function isBulk({ flags, words }: CommandContext, command: Command): boolean {
+  requireFlag(flags, 'all', Object.keys(BULK_FLAGS))
+  if (flags.all !== true && words.length === 0) throw missingArgument(command)
+  if (flags.all === true && words.length > 0) throw new UsageError('pass either an ID or --all, not both')
+  return flags.all === true
+}
+
+export async function changeAll(context: CommandContext, method: keyof typeof WORDING): Promise<ExitCode> {
+  const { flags, output, bar } = context
+  const filter = defined({ ...parseFilter(flags), state: statesFlag(flags, 'state') })
+  const dryRun = flags['dry-run'] === true
+  const onProgress = ({ done, skipped, failed, total }: BulkResult): void =>
+    bar.update({ done: done + skipped + failed, total, note: 'jobs' })
+  const result = await withStore(context, async (store) => {
+    if (filter.queue !== undefined) await findQueue(context, store, filter.queue)
+    return store[method](filter, { dryRun, onProgress }).finally(() => bar.clear())
+  })
+  const { done, skipped, failed, errors } = result
+  output.result({ ...result, ...(dryRun && { dryRun }) }, () => {
+    output.line(`${showNumber(done)} ${dryRun ? 'would be ' : ''}${WORDING[method].done}`)
+    if (skipped > 0) output.line(`${showNumber(skipped)} skipped: ${WORDING[method].skipped}`)
+    if (failed > 0) output.line(`${showNumber(failed)} failed${failed > errors.length ? ', such as' : ''}:`)
+    for (const { id, message } of errors) output.line(`  ${id}: ${message}`)
+  })
+  return failed > 0 ? 1 : 0
+}

@@ -1,0 +1,21 @@
+/** Adds a sample error to the finding about a failing queue, because the top errors cover only dead letters. */
+import type { Finding } from '../../api.ts'
+import type { DashboardCache } from '../cache.ts'
+import type { RouteContext } from '../context.ts'
+import { formatFailure, redactFailure } from '../jobs/job-view.ts'
+
+export async function withRetryErrors(
+  findings: readonly Finding[],
+  cache: DashboardCache,
+  { redact }: RouteContext,
+): Promise<readonly Finding[]> {
+  if (!findings.some(({ kind }) => kind === 'failing')) return findings
+  // The finding is valid without the sample.
+  const sample = await cache.retrying.latest().catch(() => null)
+  return findings.map((each) => {
+    const job = sample?.value.find(({ queue }) => queue === each.queue)
+    if (each.kind !== 'failing' || job?.lastFailure == null) return each
+    const error = formatFailure(redactFailure(job.lastFailure, job.type, redact))
+    return { ...each, text: `${each.text}; ${job.type} is retrying after ${error}` }
+  })
+}
