@@ -1,0 +1,91 @@
+// Checks a finished stress case. The checker uses no code of Holdfast. It compares these records:
+//
+//   stored   by job number, the store's final record of each accepted job
+//   strays   the ids of listed jobs that no enqueue returned, or that were listed twice
+//   runs     each handler call that returned, with its lease epoch, its start and its end
+//   acks     each completion that the store confirmed to a worker
+//   takes    each grant of the named limit, which happened between `from` and `to`
+//
+// A job's final run is the one with the stored epoch. Only that run is known to have held its lease throughout.
+import { keyOf, kindOf, limitsOf } from './workload.mjs'
+
+const ofKind = (kind, records) => records.filter(({ number }) => kindOf(number) === kind)
+
+function* lost({ stored, finalRuns }) {
+  const hasRun = new Set(finalRuns.map(({ number }) => number))
+  for (const [number, job] of stored.entries()) {
+    if (job?.state !== 'completed') yield `job ${number} is ${job?.state ?? 'missing'}`
+    else if (!hasRun.has(number)) yield `job ${number} is completed, but its last attempt never returned`
+  }
+}
+
+function* repeats(records) {
+  const seen = new Set()
+  for (const { number } of records) {
+    if (seen.has(number)) yield number
+    seen.add(number)
+  }
+}
+
+function* twice({ stored, strays, runs, finalRuns, acks }) {
+  for (const id of strays) yield `the store has an extra job ${id}`
+  for (const number of repeats(acks)) yield `job ${number} was completed twice`
+  for (const number of repeats(finalRuns)) yield `job ${number} ran twice under one lease`
+  for (const { number, epoch } of acks)
+    if (epoch !== stored[number]?.epoch) yield `job ${number} was completed under an outdated lease`
+  for (const { number, epoch } of runs)
+    if (epoch > stored[number]?.epoch) yield `job ${number} was claimed after its last stored attempt`
+}
+
+function* order({ runs, finalRuns }) {
+  for (const kind of ['sequence', 'topic']) {
+    const [lastOfKey, predecessors] = [new Map(), new Map()]
+    for (const run of ofKind(kind, finalRuns).sort((one, other) => one.number - other.number)) {
+      predecessors.set(run.number, lastOfKey.get(keyOf(run.number)))
+      lastOfKey.set(keyOf(run.number), run)
+    }
+    for (const { number, from } of ofKind(kind, runs)) {
+      const earlier = predecessors.get(number)
+      if (from < earlier?.to) yield `${kind} job ${number} started before job ${earlier.number} had finished`
+    }
+  }
+}
+
+function* concurrency({ finalRuns, limits }) {
+  let running = []
+  for (const run of ofKind('capped', finalRuns).sort((one, other) => one.from - other.from)) {
+    running = [...running.filter(({ to }) => to > run.from), run]
+    const ofKey = running.filter(({ number }) => keyOf(number) === keyOf(run.number))
+    if (running.length > limits.maxInFlight || ofKey.length > limits.maxPerKey)
+      yield `job ${run.number} made ${running.length} running jobs, ${ofKey.length} of them with its key`
+  }
+}
+
+/** A rate limits claims, and a handler can start any time later. This rule therefore needs the stored start times. */
+function* rate({ store, stored, finalRuns, limits: { perSecond, burst } }) {
+  // A claim on PostgreSQL takes its tokens a few statements before it stores the start time. Claims run one at a time,
+  // so a period can contain the starts of one claim whose tokens belong to the time before it.
+  const allowed = store === 'postgres' ? 2 * burst : burst
+  const starts = ofKind('rated', finalRuns).map(({ number }) => stored[number].startedAt)
+  let refilledAt = 0
+  for (const at of starts.sort((one, other) => one - other)) {
+    refilledAt = Math.max(refilledAt, at) + 1_000 / perSecond
+    if (refilledAt - at > (allowed * 1_000) / perSecond) yield `a job started at ${at} without a token`
+  }
+}
+
+function* quota({ takes, limits }) {
+  for (const { number, from } of takes) {
+    const { length } = takes.filter((take) => take.from >= from && take.to < from + 1_000)
+    if (length > limits.perSecond) yield `${length} units were granted in the second after job ${number} asked`
+  }
+}
+
+/** Returns the violations of each broken rule. */
+export function check(records) {
+  const finalRuns = records.runs.filter(({ number, epoch }) => epoch === records.stored[number]?.epoch)
+  const facts = { ...records, finalRuns, limits: limitsOf(records.stored.length) }
+  return [lost, twice, order, concurrency, rate, quota]
+    .map((rule) => ({ rule: rule.name, violations: [...rule(facts)] }))
+    .filter(({ violations }) => violations.length > 0)
+}

@@ -1,0 +1,28 @@
+// One planted bug for each rule of the checker. Each replaces a text in a Lua file of a copy of the build.
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { readText, writeTexts } from '../../scripts/texts.mjs'
+import { copyBuild, root } from '../mutants/plant.mjs'
+
+export const PLANTED_FOLDER = join(root, '.mutants', 'stress')
+
+/** The file in `src/lua`, the text and its replacement, by the rule that must report the bug. */
+export const BUGS = {
+  lost: ['jobs/claim/remove_claimed.lua', "Key.fifo, fifo_count, '-1'", "Key.fifo, fifo_count + 1, '-1'"],
+  twice: ['jobs/claim/remove_claimed.lua', "Key.fifo, fifo_count, '-1'", "Key.fifo, fifo_count - 1, '-1'"],
+  order: ['sequences/join_sequences.lua', 'return predecessor ~= nil', 'return false'],
+  concurrency: ['limits/queue_limits.lua', 'in_flight = tonumber(in_flight)', 'in_flight = nil'],
+  rate: ['limits/queue_limits.lua', 'count * limits.rate.period_ms', 'limits.rate.period_ms'],
+  quota: ['limits/named/window_logs.lua', 'used = used + bucket[2]', 'used = bucket[2]'],
+}
+
+/** Returns the URL of the main module of a build with the bug. */
+export function buildWithBug(rule) {
+  const [path, text, replacement] = BUGS[rule]
+  const [file, folder] = [join('src/lua', path), join(PLANTED_FOLDER, rule)]
+  const source = readText(join(root, file))
+  if (!source.includes(text)) throw new Error(`Cannot plant the bug '${rule}': ${file} no longer contains "${text}".`)
+  copyBuild(folder)
+  writeTexts(root, folder, { [file]: source.replace(text, replacement) })
+  return pathToFileURL(join(folder, 'src/index.js')).href
+}

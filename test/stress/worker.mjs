@@ -1,0 +1,38 @@
+// One worker process of a stress case.
+import { setTimeout as sleep } from 'node:timers/promises'
+import { now, openJournal } from './journal.mjs'
+import { CONNECT_OPTIONS, defineJobs, limitsOf } from './workload.mjs'
+
+process.on('disconnect', () => process.exit())
+const { entry, url, folder, jobs, leaseMs } = JSON.parse(process.argv[2])
+const holdfast = await import(entry)
+const [noteRun, noteAck, noteTake] = ['runs', 'acks', 'takes'].map((name) => openJournal(folder, name))
+const quota = holdfast.defineLimit('quota', [{ limit: limitsOf(jobs).perSecond, per: '1s' }])
+
+// Jobs that must not overlap take some time, so that an overlap shows.
+const WORK = {
+  sequence: () => sleep(2),
+  topic: () => sleep(2),
+  capped: () => sleep(5),
+  async quota(number, ctx) {
+    const from = now()
+    await ctx.take(quota)
+    noteTake(number, ctx.leaseEpoch, from, now())
+  },
+  retried(_, ctx) {
+    if (ctx.attempt === 1) throw new Error('the first attempt fails')
+  },
+}
+
+const handlers = Object.entries(defineJobs(holdfast)).map(([kind, job]) =>
+  holdfast.handle(job, async (number, ctx) => {
+    const from = now()
+    await WORK[kind]?.(number, ctx)
+    noteRun(number, ctx.leaseEpoch, from, now())
+    return [number, ctx.leaseEpoch]
+  }),
+)
+const hf = await holdfast.connect(url, { ...CONNECT_OPTIONS, callDeadline: '2m' })
+const worker = await hf.worker({ handlers, concurrency: 100, lease: leaseMs })
+worker.on('completed', ({ output }) => noteAck(...output))
+process.send('ready')

@@ -1,0 +1,33 @@
+// The jobs of a stress case. A job's input is its number, which decides its kind and its key.
+
+/** Each of these kinds has 1 % of the jobs. They come in bursts, so that their limits are reached. */
+const KINDS = ['sequence', 'topic', 'capped', 'rated', 'quota', 'retried']
+const BURST = 20
+
+export const kindOf = (number) => KINDS[Math.floor(number / BURST) % 100] ?? 'plain'
+
+/** A burst has four keys, which later bursts use again. */
+export const keyOf = (number) => `key-${(Math.floor(number / (BURST * 100)) % 4) * 4 + (Math.floor(number / 5) % 4)}`
+
+/** The rates grow with the case, so that they do not decide its duration. */
+export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 10, perSecond: Math.max(20, jobs / 5_000) })
+
+export const CONNECT_OPTIONS = { topics: { topic: { partitions: 8 } } }
+
+/** Returns a job definition for each kind. */
+export function defineJobs({ defineJob, retry }) {
+  const options = {
+    plain: { queue: 'plain' },
+    retried: { queue: 'plain' },
+    quota: { queue: 'quota' },
+    sequence: { queue: 'sequence', sequence: keyOf },
+    topic: { topic: 'topic', key: keyOf },
+    capped: { queue: 'capped', concurrencyKey: keyOf },
+    rated: { queue: 'rated' },
+  }
+  // No number of kills may dead-letter a job.
+  const common = { retry: retry.fixed(100, 100), maxCrashes: 100 }
+  return Object.fromEntries(
+    Object.entries(options).map(([kind, own]) => [kind, defineJob(kind, { ...common, ...own })]),
+  )
+}
