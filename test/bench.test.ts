@@ -51,20 +51,26 @@ test('the published figures are the stored results, each from five runs of its p
 test('the README names a peer that wins a row, even if that row is not a headline', () => {
   const report = { ours: { median: 2 }, peer: { name: 'dbos', median: 1 }, machine: {}, node: 'v24' }
   const readme = (ratio: number) => filesOf({ 'postgres/signal': { report: { ...report, ratio } } }, root)['README.md']
-  expect(readme(0.5)).toContain('Some rivals (tuned DBOS) beat Holdfast on latency.')
-  expect(readme(2)).not.toContain('tuned DBOS')
+  expect(readme(0.5)).toContain('| Latency |  |  | tuned DBOS |')
+  expect(readme(2)).toContain('| Latency | tuned DBOS |  |  |')
+})
+
+test('the README calls a row a tie if each side wins a pair of runs', () => {
+  const sides = { ours: { median: 2, runs: [2, 2, 1] }, peer: { name: 'dbos', median: 1, runs: [1, 1, 2] } }
+  const report = { ...sides, ratio: 0.5, machine: {}, node: 'v24' }
+  expect(filesOf({ 'postgres/signal': { report } }, root)['README.md']).toContain('| Latency |  | tuned DBOS |  |')
 })
 
 test.each([
-  ['redis/cold-producer', 'Everyday jobs', 'startup time'],
+  ['redis/cold-producer', 'Everyday jobs', 'Startup time'],
   ['redis/everyday/low-rate', 'Everyday jobs', 'CPU time at low rates'],
   ['redis/everyday/life', 'Everyday jobs', 'CPU time in a backlog'],
-  ['redis/latency/network', 'Empty handlers', 'latency'],
+  ['redis/latency/network', 'Empty handlers', 'Latency'],
 ])('the row %s is listed under "%s", and the README calls it "%s"', (id, table, subject) => {
   const report = { ours: { median: 2 }, peer: { name: 'bullmq', median: 1 }, ratio: 0.5, machine: {}, node: 'v24' }
   const files = filesOf({ [id]: { report } }, root)
   expect(files['docs/performance.md']).toContain(`| ${table} | Holdfast |`)
-  expect(files['README.md']).toContain(`beat Holdfast on ${subject}.`)
+  expect(files['README.md']).toContain(`| ${subject} |  |  | tuned BullMQ |`)
 })
 
 test.each([3_000, 30_000])('an everyday input of %i bytes is within a twentieth of that size', (bytes) => {

@@ -37,12 +37,22 @@ export function figure(value) {
 const wrapped = (text, indent = '') => text.match(/\S.{0,117}(?= |$)/g).join(`\n${indent}`)
 const distinct = (values) => [...new Set(values)]
 
+/** A difference is within the noise unless the same side wins every pair of runs. */
+const isTie = ({ runs = [] }, peer) => distinct(runs.map((run, index) => Math.sign(run - peer.runs[index]))).length > 1
+
 function linesOf({ id, store, scenario, label, p50Label, report }) {
   const { ours, peer, unit, ratio, extraRatio, mode } = report
   const common = { id, store: NAMES[store], scenario, peer: peer && peerName(peer) }
   const cell = ({ median, extra }) =>
     `${figure(median)} ${unit}${mode === 'backlog' ? `, ${figure(extra.throughput)} jobs/s` : ''}`
-  const main = { ...common, label, ours: cell(ours), theirs: peer && cell(peer), ratio }
+  const main = {
+    ...common,
+    label,
+    ours: cell(ours),
+    theirs: peer && cell(peer),
+    ratio,
+    isTie: peer && isTie(ours, peer),
+  }
   if (p50Label === undefined) return [main]
   const p50 = ({ extra }) => `${figure(extra.p50)} ms p50`
   return [
@@ -72,27 +82,31 @@ function conditions(reports) {
 
 /** What a row measures, in the words of the README. The first pattern that matches its id applies. */
 const SUBJECTS = [
-  [/latency|p50|signal/, 'latency'],
-  [/everyday\/idle/, 'memory'],
-  [/cold-producer/, 'startup time'],
+  [/latency|p50|signal/, 'Latency'],
+  [/everyday\/idle/, 'Memory'],
+  [/cold-producer/, 'Startup time'],
   [/steady|low-rate/, 'CPU time at low rates'],
   [/everyday/, 'CPU time in a backlog'],
-  [/compute\/small/, 'small compute jobs'],
-  [/compute/, 'large compute jobs'],
-  [/network|cluster/, 'throughput across a network'],
-  [/fleet/, 'store calls in a fleet'],
-  [/steps/, 'workflow steps'],
-  [/./, 'empty jobs'],
+  [/compute\/small/, 'Small compute jobs'],
+  [/compute/, 'Large compute jobs'],
+  [/network|cluster/, 'Throughput across a network'],
+  [/fleet/, 'Store calls in a fleet'],
+  [/steps/, 'Workflow steps'],
+  [/./, 'Empty jobs'],
 ]
-const listOf = (items) => new Intl.ListFormat('en-GB').format(distinct(items))
 
-/** Covers every row that Holdfast loses to another queue, however narrowly. */
-function losses(lines) {
-  const lost = lines.filter(({ ratio, peer }) => ratio < 1 && peer !== NO_QUEUE)
-  if (lost.length === 0) return ''
+/** Covers every row that has another queue as its peer. A peer with mixed results appears in several columns. */
+function winners(lines) {
+  const compared = lines.filter(({ peer }) => peer !== undefined && peer !== NO_QUEUE)
+  if (compared.length === 0) return ''
   const subjectOf = ({ id }) => SUBJECTS.find(([pattern]) => pattern.test(id))[1]
-  const peers = listOf(lost.map(({ peer }) => peer))
-  return wrapped(`Some rivals (${peers}) beat Holdfast on ${listOf(lost.map(subjectOf))}.`)
+  const outcomeOf = ({ isTie, ratio }) => (isTie ? 0 : Math.sign(ratio - 1))
+  const rows = distinct(compared.map(subjectOf)).map((subject) => {
+    const own = compared.filter((line) => subjectOf(line) === subject)
+    const peers = (outcome) => distinct(own.filter((line) => outcomeOf(line) === outcome).map(({ peer }) => peer))
+    return `| ${[subject, ...[1, 0, -1].map((outcome) => peers(outcome).join(', '))].join(' | ')} |`
+  })
+  return ['| Who wins | Holdfast beats | Ties with | Loses to |', '|---|---|---|---|', ...rows].join('\n')
 }
 
 const HEADLINE = /^redis\/compute\/(small|large)$|\/everyday\/(backlog|bullmq)$|\/fleet\/(network|limited)$/
@@ -129,7 +143,7 @@ export function filesOf(stored, root) {
     .filter(({ id }) => HEADLINE.test(id))
     .map((line) => ({ ...line, store: `${WORKLOADS[line.scenario]}: ${line.store}` }))
   const blocks = {
-    'README.md': [table('Workload', headlines), losses(lines)],
+    'README.md': [table('Workload', headlines), winners(lines)],
     'docs/performance.md': [
       table('Compute jobs', compute),
       table('Everyday jobs', everyday),
