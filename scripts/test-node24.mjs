@@ -20,8 +20,7 @@ for (const file of execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding
   cpSync(join(root, file), join(project, file))
 }
 
-// Without the lock file, npm picks version 13, also for test packages that depend on 12. Version 12 would need
-// compiling, and node@24 ships no headers.
+// The override also covers test packages that depend on version 12, which would need compiling. node@24 ships no headers.
 const manifest = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'))
 manifest.optionalDependencies['better-sqlite3'] = '^13'
 manifest.overrides = { ...manifest.overrides, 'better-sqlite3': '^13' }

@@ -74,6 +74,7 @@ const DOCS = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8'
 test('every link leads to a file and a heading that exist', () => {
   const pages = [
     ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'bench/README.md'].map((name) => join(root, name)),
+    join(root, 'SECURITY.md'),
     join(root, 'test/guarantees.md'),
     ...DOCS,
   ]
@@ -83,6 +84,14 @@ test('every link leads to a file and a heading that exist', () => {
 test('no page of the manual links to the internals, which the package omits', () => {
   const isInternal = (path: string): boolean => path.startsWith(join(root, 'docs/internals'))
   expect(DOCS.filter((page) => !isInternal(page) && linksOf(page).some(({ path }) => isInternal(path)))).toEqual([])
+})
+
+test('the manual links only to files that the package contains', () => {
+  const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: string[] }
+  const isPacked = (path: string): boolean =>
+    [...files, 'package.json'].some((name) => path.startsWith(join(root, name)))
+  const pages = DOCS.filter((page) => !page.startsWith(join(root, 'docs/internals')))
+  expect(pages.flatMap((page) => linksOf(page).filter(({ path }) => !isPacked(path)))).toEqual([])
 })
 
 test('an index links to every page', () => {

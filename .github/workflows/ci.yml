@@ -22,6 +22,7 @@ jobs:
       matrix:
         include:
           - { part: core, node: 20 }
+          - { part: core, node: 22 }
           - { part: core, node: 24 }
           - { part: stores, node: 20 }
           - { part: compatibility, node: 20 }
