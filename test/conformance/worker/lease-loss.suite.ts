@@ -159,12 +159,16 @@ export function leaseLossSuite({ harness }: SuiteContext): void {
         if (input !== 'slow') return input
         const expiries = new Set<number>()
         const startedAt = performance.now()
-        await eventually(async () => {
-          const job = await other.get(ctx.jobId)
-          expiries.add(job?.leaseExpiresAt ?? 0)
-          expect((await other.maintain()).reaped).toBe(0)
-          return performance.now() - startedAt > 2.5 * leaseMs
-        }, 'two leases and a half have passed')
+        const repeat = (call: () => Promise<unknown>) =>
+          eventually(async () => {
+            await call()
+            return performance.now() - startedAt > 2.5 * leaseMs
+          }, 'two leases and a half have passed')
+        // Maintenance can outlast several renewals on a slow machine, so the samples do not wait for it.
+        await Promise.all([
+          repeat(async () => expiries.add((await other.get(ctx.jobId))?.leaseExpiresAt ?? 0)),
+          repeat(async () => expect((await other.maintain()).reaped).toBe(0)),
+        ])
         return `renewed ${expiries.size > 3}`
       })
       const slow = await hf.enqueueMany(Array.from({ length: 3 }, () => ({ job: task, input: 'slow' })))
