@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -12,8 +12,22 @@ const REPORTER = fileURLToPath(new URL('./test-report.mjs', import.meta.url))
 /** More startup failures than this point to a broken installation. */
 const RERUNS_MAX = 5
 const SLOWEST_FILES = 10
+const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 const hasFailed = ({ errors, tests }) => errors.length > 0 || tests.some(({ state }) => state === 'failed')
+
+/** A detached run does not receive the terminal's signals. Returns the function that stops the forwarding. */
+function forwardSignals({ pid }) {
+  const forward = (signal) => {
+    process.kill(-pid, signal)
+    // Lets the listeners of the other runs go first.
+    setImmediate(() => process.exit(128 + constants.signals[signal]))
+  }
+  for (const signal of STOP_SIGNALS) process.on(signal, forward)
+  return () => {
+    for (const signal of STOP_SIGNALS) process.off(signal, forward)
+  }
+}
 
 /** `options` are those of `spawn`. With pipes as `stdio`, Vitest prints whole lines, so two runs can share a terminal. */
 export async function runVitest(args, options) {
@@ -24,7 +38,8 @@ export async function runVitest(args, options) {
   const vitest = spawn(process.execPath, command, { stdio: 'ignore', ...options, env })
   vitest.stdout?.pipe(process.stdout)
   vitest.stderr?.pipe(process.stderr)
-  const [status] = await once(vitest, 'exit')
+  const stopForwarding = options.detached ? forwardSignals(vitest) : undefined
+  const [status] = await once(vitest, 'exit').finally(stopForwarding)
   try {
     const { files, errors } = JSON.parse(readFileSync(report, 'utf8'))
     if (status !== 0 && errors.length === 0 && !files.some(hasFailed)) errors.push(`Vitest exited with ${status}`)

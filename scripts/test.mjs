@@ -2,7 +2,7 @@
 // Vitest counts as one test, so a broken build shows up in that count. test/projects.ts defines the sets.
 //
 //   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
-//   --stores   the sets `stores` and `processes`, with a tenth of the seeds
+//   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds
 //   --release  every set with all seeds, the planted bugs, and the previous release's tests on every store
 //   --explore  all randomised tests, from a random seed
 //
@@ -23,13 +23,21 @@ const BIOME = join(root, 'node_modules/@biomejs/biome/bin/biome')
 const TSC = join(root, 'node_modules/typescript/bin/tsc')
 const IS_LINUX = process.platform === 'linux'
 const CORES = availableParallelism()
-/** How many files of a set run at once. The core tests run alone, and their timers leave room for one more. */
-const FILES_AT_ONCE = { core: CORES + 1, stores: CORES, processes: CORES, release: CORES }
+/** How many files of a set run at once. A stage runs more files than there are cores, because tests also wait. */
+const FILES_AT_ONCE = {
+  core: CORES + 1,
+  conformance: CORES + 1,
+  stores: Math.ceil(CORES / 2),
+  processes: CORES,
+  release: CORES,
+}
+/** The conformance suites use short leases in real time, so they never run beside the process-heavy files. */
+const STORE_STAGES = [['conformance'], ['stores', 'processes']]
 /** The stages run in order, and the sets of one stage run at the same time. */
 const MODES = {
   '--core': { stages: [['core']], seedPercent: 10, hasChecks: true },
-  '--stores': { stages: [['stores', 'processes']], seedPercent: 10 },
-  '--release': { stages: [['core'], ['stores', 'processes'], ['release']], hasChecks: true, isRelease: true },
+  '--stores': { stages: STORE_STAGES, seedPercent: 10 },
+  '--release': { stages: [['core'], ...STORE_STAGES, ['release']], hasChecks: true, isRelease: true },
   '--explore': { isExploring: true },
 }
 
@@ -130,7 +138,9 @@ function selectTests() {
 
 async function runSet(set, isAlone) {
   const env = { HOLDFAST_TEST_SET: set, HOLDFAST_SEED_PERCENT: String(mode.seedPercent ?? 100) }
-  const options = { cwd: root, stdio: isAlone ? 'inherit' : ['ignore', 'pipe', 'pipe'], env }
+  // Linux can divide the CPU equally between sessions, and each server has its own. Two sets in one session would starve.
+  const sharing = isAlone ? { stdio: 'inherit' } : { stdio: ['ignore', 'pipe', 'pipe'], detached: IS_LINUX }
+  const options = { cwd: root, env, ...sharing }
   return rerunStartupFailures(await runVitest([`--maxWorkers=${FILES_AT_ONCE[set]}`], options), options)
 }
 

@@ -10,8 +10,8 @@ import { FAILED_SEEDS } from './failed-seeds.ts'
 export const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis-cluster'] as const
 export type StoreName = (typeof STORES)[number]
 
-/** `npm test` runs `core`, and `npm run test:stores` runs `stores` and `processes`. `npm run test:release` runs all. */
-export const SETS = ['core', 'stores', 'processes', 'release'] as const
+/** `npm test` runs `core`, and `npm run test:stores` runs the next three. `npm run test:release` runs all. */
+export const SETS = ['core', 'conformance', 'stores', 'processes', 'release'] as const
 export type SetName = (typeof SETS)[number]
 
 /** A test file in one project. */
@@ -76,7 +76,7 @@ const matches = (patterns: readonly RegExp[], file: string): boolean => patterns
 
 function setOf({ project, file }: Pick<Entry, 'project' | 'file'>): SetName {
   if (project.startsWith('seed-')) return 'stores'
-  if (FEATURE.test(file)) return project === 'memory' ? 'core' : 'stores'
+  if (FEATURE.test(file)) return project === 'memory' ? 'core' : 'conformance'
   if (matches(RELEASE, file)) return 'release'
   if (matches(PROCESSES, file)) return 'processes'
   return matches([...SERVERS, ...LARGE], file) ? 'stores' : 'core'

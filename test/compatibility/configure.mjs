@@ -1,5 +1,6 @@
 // Configures Vitest and the compiler for the selected tests of a release.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -34,7 +35,7 @@ import { base } from './vitest.release.ts'
 // Without a limit of their own, the projects follow --maxWorkers.
 const { maxWorkers, ...shared } = base.test
 const projects = ${JSON.stringify(projects)}.map((test) => mergeConfig({ ...base, test: shared }, { test }))
-export default mergeConfig(base, { test: { projects, cache: false } })
+export default mergeConfig(base, { test: { projects, cache: false, maxWorkers: ${availableParallelism() + 1} } })
 `,
   )
 }
