@@ -71,7 +71,7 @@ export async function isStalled(job: JobRecord, wait: Wait, backend: BackendActo
 
 /**
  * The statistics lack the attempts that are still running, and those that have suspended. An attempt counts for as long
- * as a batch can take to fill, so one that hangs cannot hide a stalled backlog for ever.
+ * as a batch can take to fill, so one that hangs cannot hide a stalled backlog forever.
  */
 async function readRunningTypes(queue: string, nowMs: number, backend: BackendActor): Promise<readonly string[]> {
   const query: ListQuery = { queue, type: null, states: ['running'], limit: PAGE_JOBS, cursor: null }

@@ -77,7 +77,7 @@ export const LOADING_ADVICE =
 export const describeBlobError = ({ type, message, isPostponed }: BlobError): string =>
   `some ${type} jobs ${isPostponed ? 'are postponed' : 'are waiting for an upload'}, because ${message}`
 
-/** Reports a ready job without a known blocker, if it has waited for long beside a worker that could start it. */
+/** Reports a ready job without a known blocker, if it has waited long although a worker could start it. */
 export function unexplainedWait(job: JobRecord, workers: readonly ListedWorker[], nowMs: number): readonly Finding[] {
   const { id: jobId, queue, type, partition, runAt } = job
   const waitedMs = nowMs - runAt

@@ -1,6 +1,6 @@
 /**
  * Checks that each way in which a job becomes runnable wakes a worker. The workers never poll and run no maintenance, so a
- * lost wake-up leaves a job waiting for good. Each job keeps the only slot of its worker, so it needs its own wake-up.
+ * lost wake-up leaves a job waiting forever. Each job keeps the only slot of its worker, so it needs its own wake-up.
  */
 import { randomUUID } from 'node:crypto'
 import {

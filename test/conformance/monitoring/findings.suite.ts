@@ -107,7 +107,7 @@ export function findingsSuite({ harness }: SuiteContext): void {
     expect(found).toMatchObject({ jobId: id, text: expect.stringContaining('for gpu') })
   })
 
-  it('reports a type that stands for no known reason beside one that moves, until it has run', async () => {
+  it('reports a type that is stalled for no known reason while another runs, until it has run', async () => {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const [task, mail] = [defineJob('task'), defineJob('mail')]
     const { id } = await hf.enqueue(task, null)
