@@ -5,7 +5,7 @@ import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import './scripts/certificates.mjs'
 import { ALONE, projectsOf, STORES } from './test/projects.ts'
-import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from './test/support/tuning.ts'
+import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from './test/support/tuning.mjs'
 import { TEST_TIMEOUT_MS } from './test/support/wait.ts'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.

@@ -36,15 +36,18 @@ async function disturb(hf, fleet, { store, workers, jobs, folder }) {
   const jobsPerKill = Math.min(25_000, jobs / 10)
   // A frozen process could hold SQLite's only write lock, and then no other worker would take its jobs.
   const mayFreeze = store !== 'sqlite' && workers > 1
-  let last = { runs: 0, at: now() }
+  let last = { counts: new Map(), runs: 0, at: now() }
   while (now() - last.at < STALL_MS && last.runs < 2 * jobs) {
     await sleep(100)
-    const runs = countRecords(folder, 'runs')
+    const counts = countRecords(folder, 'runs')
+    const runs = [...counts.values()].reduce((sum, count) => sum + count, 0)
     if (runs > last.runs) {
-      last = { runs, at: now() }
+      // Most workers of a large fleet are idle, and a fault there would interrupt no job.
+      const busy = [...counts.keys()].filter((pid) => counts.get(pid) > (last.counts.get(pid) ?? 0))
+      last = { counts, runs, at: now() }
       if (runs < (fleet.kills + 1) * jobsPerKill || runs >= jobs) continue
-      fleet.killOne()
-      if (mayFreeze) fleet.freezeOne()
+      fleet.killOne(busy)
+      if (mayFreeze) fleet.freezeOne(busy)
     } else if (runs >= jobs) {
       if ((await hf.stats()).counts.completed >= jobs) return
       await sleep(500)

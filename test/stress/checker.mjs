@@ -28,6 +28,8 @@ function* repeats(records) {
 }
 
 function* twice({ stored, strays, runs, finalRuns, acks }) {
+  // A killed worker misses its last confirmations. Without the others, this rule would pass unchecked.
+  if (acks.length < stored.length / 2) yield `the workers recorded only ${acks.length} completions`
   for (const id of strays) yield `the store has an extra job ${id}`
   for (const number of repeats(acks)) yield `job ${number} was completed twice`
   for (const number of repeats(finalRuns)) yield `job ${number} ran twice under one lease`

@@ -3,6 +3,7 @@ import { fork } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
+import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from '../support/tuning.mjs'
 
 const LEASE_MS = 5_000
 /** Long enough for the lease to expire, and for another worker to recover the job. */
@@ -33,17 +34,17 @@ export class Fleet {
     await Promise.all(Array.from({ length: availableParallelism() }, fill))
   }
 
-  /** Kills a worker, and starts its replacement. Does nothing while every worker is starting or frozen. */
-  killOne() {
-    if (!this.#takeReady()?.kill('SIGKILL')) return
+  /** Kills one of the given processes, and starts its replacement. Does nothing if all are starting or frozen. */
+  killOne(pids) {
+    if (!this.#takeReady(pids)?.kill('SIGKILL')) return
     this.kills += 1
     void this.#add()
   }
 
-  /** Stops a worker until it has lost its leases, unless another one is still stopped. */
-  freezeOne() {
+  /** Stops one of the given processes until it has lost its leases, unless another one is still stopped. */
+  freezeOne(pids) {
     if (this.#thaw !== null) return
-    const child = this.#takeReady()
+    const child = this.#takeReady(pids)
     if (!child?.kill('SIGSTOP')) return
     this.freezes += 1
     this.#thaw = setTimeout(() => {
@@ -60,15 +61,19 @@ export class Fleet {
     process.off('exit', this.#killAll)
   }
 
-  #takeReady() {
+  #takeReady(pids) {
     const hash = createHash('sha256').update([this.#settings.seed, this.kills, this.freezes].join())
-    const child = [...this.#ready][hash.digest().readUInt32BE() % this.#ready.size]
+    const candidates = [...this.#ready].filter(({ pid }) => pids.includes(pid))
+    const child = candidates[hash.digest().readUInt32BE() % candidates.length]
     this.#ready.delete(child)
     return child
   }
 
   #add() {
-    const child = fork(new URL('worker.mjs', import.meta.url), [JSON.stringify(this.#settings)])
+    const child = fork(new URL('worker.mjs', import.meta.url), [JSON.stringify(this.#settings)], {
+      execArgv: [...OPTIMISE_LESS, ...COLLECT_LESS],
+      env: { ...process.env, ...KEEP_MEMORY },
+    })
     this.#children.add(child)
     child.once('message', () => this.#ready.add(child))
     child.once('exit', (code, signal) => {

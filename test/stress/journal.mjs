@@ -1,6 +1,6 @@
 // Files of fixed-size records, in which the workers note what they do. A write is synchronous, so it survives a kill.
 import { openSync, readdirSync, readFileSync, statSync, writeSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 
 const FIELDS = 4
 
@@ -21,8 +21,14 @@ export function openJournal(folder, name) {
   }
 }
 
+/** Returns the number of records by process id. */
 export const countRecords = (folder, name) =>
-  filesOf(folder, name).reduce((sum, file) => sum + statSync(file).size / (FIELDS * Float64Array.BYTES_PER_ELEMENT), 0)
+  new Map(
+    filesOf(folder, name).map((file) => [
+      Number(basename(file, `.${name}`)),
+      statSync(file).size / (FIELDS * Float64Array.BYTES_PER_ELEMENT),
+    ]),
+  )
 
 export const readRecords = (folder, name) =>
   filesOf(folder, name).flatMap((file) => {

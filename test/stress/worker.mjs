@@ -24,15 +24,18 @@ const WORK = {
   },
 }
 
+/** The lease epoch of each job that this process has started. The `completed` event has no epoch. */
+const epochs = new Map()
+
 const handlers = Object.entries(defineJobs(holdfast)).map(([kind, job]) =>
   holdfast.handle(job, async (number, ctx) => {
     const from = now()
+    epochs.set(number, ctx.leaseEpoch)
     await WORK[kind]?.(number, ctx)
     noteRun(number, ctx.leaseEpoch, from, now())
-    return [number, ctx.leaseEpoch]
   }),
 )
 const hf = await holdfast.connect(url, { ...CONNECT_OPTIONS, callDeadline: '2m' })
 const worker = await hf.worker({ handlers, concurrency: 100, lease: leaseMs })
-worker.on('completed', ({ output }) => noteAck(...output))
+worker.on('completed', ({ input }) => noteAck(input, epochs.get(input)))
 process.send('ready')

@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { within } from './event.ts'
 import { requirePosix } from './platform.ts'
-import { OPTIMISE_LESS } from './tuning.ts'
+import { OPTIMISE_LESS } from './tuning.mjs'
 import { WaitError, type WaitOptions } from './wait.ts'
 
 /** Captured here, so that it works after a test has installed fake timers. */
