@@ -4,7 +4,7 @@ export function without<T extends object>(target: T, member: string): T {
     has: (_, key) => key !== member && key in target,
     get(_, key) {
       const value: unknown = key === member ? undefined : Reflect.get(target, key)
-      return typeof value === 'function' ? value.bind(target) : value
+      return typeof value === 'function' && key !== 'constructor' ? value.bind(target) : value
     },
   })
 }

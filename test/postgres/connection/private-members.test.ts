@@ -1,10 +1,15 @@
 /** Removes each private member of pg that Holdfast uses, and checks the fallback. */
 import { once } from 'node:events'
 import { connect } from 'holdfast'
-import { Client, Pool, type PoolClient } from 'pg'
+import { Client, Pool, type PoolClient, Query, types } from 'pg'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { bytesReadBy, dropConnection } from '#dist/src/backends/postgres/connection/driver-socket.js'
-import { canPipeline, canReadBinary, sendInOrder } from '#dist/src/backends/postgres/connection/pipeline.js'
+import {
+  canPipeline,
+  canReadBinary,
+  sendInOrder,
+  sendPipeline,
+} from '#dist/src/backends/postgres/connection/pipeline.js'
 import { withStallFallbacks } from '#dist/src/backends/postgres/connection/stall-fallbacks.js'
 import { adaptPg } from '#dist/src/transactions/pg.js'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
@@ -26,13 +31,31 @@ async function connected(client = new Client(server.url)): Promise<Client & Pool
 test('sends statements one at a time, as text, if the connection lacks a member', async () => {
   const client = await connected()
   const featuresOf = (connection: unknown): boolean[] =>
-    [canPipeline, canReadBinary].map((can) => can({ connection } as PoolClient, []))
+    [canPipeline, canReadBinary].map((can) => can({ connection, constructor: Client } as never, []))
   expect(featuresOf(client.connection)).toEqual([true, true])
   expect(featuresOf(undefined)).toEqual([false, false])
   for (const member of ['stream', 'close', 'parse', 'bind', 'describe', 'execute', 'sync'])
     expect(featuresOf(without(client.connection, member)), member).toEqual([false, false])
   client.connection.removeAllListeners('readyForQuery')
   expect(featuresOf(client.connection)).toEqual([true, false])
+})
+
+test('sends statements one at a time if the driver calls other methods of a query', async () => {
+  const { connection } = await connected()
+  const accepts = (Query: unknown): boolean => canPipeline({ connection, constructor: { Query } } as never, [])
+  expect([accepts(Query), accepts(undefined)]).toEqual([true, false])
+  for (const event of ['RowDescription', 'DataRow', 'CommandComplete', 'Error', 'ReadyForQuery'])
+    expect(accepts({ prototype: without(Query.prototype, `handle${event}`) }), event).toBe(false)
+})
+
+test('delivers the reply to a pipeline if the driver does not store its callback', async () => {
+  const client = await connected()
+  const submit = client.query.bind(client)
+  Object.assign(client, { query: (query: Query) => submit(query) })
+  const send = (text: string) =>
+    new Promise((resolve) => sendPipeline(client, [{ text }], types, (error, results) => resolve(error ?? results)))
+  expect(await send('SELECT 1 AS one')).toMatchObject([{ rows: [{ one: 1 }] }])
+  expect(await send('SELECT 1 / 0')).toMatchObject({ code: '22012' })
 })
 
 test('closes a client without a socket', async () => {

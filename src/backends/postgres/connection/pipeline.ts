@@ -36,11 +36,22 @@ const isPrimitive = (value: unknown): boolean => value === null || typeof value 
 /** The driver does not document these methods of its connection. Without one, statements are sent one at a time. */
 const MESSAGES = ['close', 'parse', 'bind', 'describe', 'execute', 'sync'] as const
 
+/** Nor does it document which methods of a query object it calls. Its own query class shows whether they still apply. */
+const HANDLERS = [
+  'handleRowDescription',
+  'handleDataRow',
+  'handleCommandComplete',
+  'handleError',
+  'handleReadyForQuery',
+] satisfies (keyof CustomQuery)[]
+
 /** The native driver, and a client in pg's own pipeline mode, accept no custom query objects. */
 function acceptsCustomQueries(client: PoolClient): boolean {
   const { connection, pipeline } = client as { connection?: Partial<Connection>; pipeline?: unknown }
   if (!connection?.stream || pipeline === true) return false
   if (MESSAGES.some((name) => typeof connection[name] !== 'function')) return false
+  const { Query } = client.constructor as { Query?: { prototype: Partial<CustomQuery> } }
+  if (HANDLERS.some((name) => typeof Query?.prototype[name] !== 'function')) return false
   // Before version 8.2, pg overwrites the buffer of one message with the next.
   return !('writer' in connection)
 }
@@ -115,7 +126,7 @@ export type Callback<Result> = (error: Error | null, result?: Result) => void
 interface CustomQuery extends Submittable {
   /** Only tracing libraries read the text. */
   readonly text: string
-  /** Set by the driver. */
+  /** Set by the driver, which may wrap the caller's callback. */
   readonly callback?: Callback<readonly DriverResult[]>
   handleRowDescription(message: { readonly fields: readonly FieldDef[] }): void
   handleDataRow(message: { readonly fields: Fields }): void
@@ -132,7 +143,7 @@ export function sendPipeline(
   callback: Callback<readonly DriverResult[]>,
 ): void {
   // With a callback, `query` does not return a promise.
-  void client.query(pipelineOf(client, queries, types) as DriverQuery, callback as Callback<unknown>)
+  void client.query(pipelineOf(client, queries, types, callback) as DriverQuery, callback as Callback<unknown>)
 }
 
 /**
@@ -145,13 +156,18 @@ export function sendBehind(
   types: CustomTypesConfig,
   callback: Callback<unknown>,
 ): void {
-  const pipeline = pipelineOf(client, [query], types)
+  const pipeline = pipelineOf(client, [query], types, callback)
   pipeline.submit(client.connection)
   const reader: CustomQuery = { ...pipeline, submit: () => {} }
   void client.query(reader as DriverQuery, callback)
 }
 
-function pipelineOf(client: PoolClient, queries: readonly DriverQuery[], types: CustomTypesConfig): CustomQuery {
+function pipelineOf(
+  client: PoolClient,
+  queries: readonly DriverQuery[],
+  types: CustomTypesConfig,
+  callback: Callback<readonly DriverResult[]>,
+): CustomQuery {
   const prepared = preparedByClient.get(client) ?? new Set<string>()
   preparedByClient.set(client, prepared)
   const names = queries.map(nameOf)
@@ -188,10 +204,12 @@ function pipelineOf(client: PoolClient, queries: readonly DriverQuery[], types: 
       rows = []
     },
     handleError(error) {
-      this.callback?.(error)
+      const reply = this.callback ?? callback
+      reply(error)
     },
     handleReadyForQuery() {
-      this.callback?.(failure, results)
+      const reply = this.callback ?? callback
+      reply(failure, results)
     },
   }
 }
