@@ -98,6 +98,7 @@ export async function runCase({ store, workers, jobs }, { entry, seed }) {
   removeFolder()
   const broken = check({ store, stored, strays, runs, acks, takes })
   if (fleet.exits.length > 0) broken.push({ rule: 'exit', violations: fleet.exits })
+  if (fleet.kills === 0) broken.push({ rule: 'faults', violations: ['no worker was killed'] })
   const completed = stored.filter((job) => job?.state === 'completed').length
   const seconds = Math.round((now() - startedAt) / 1_000)
   return { broken, completed, kills: fleet.kills, freezes: fleet.freezes, reruns: runs.length - completed, seconds }

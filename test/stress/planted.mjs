@@ -16,7 +16,13 @@ export const BUGS = {
     "if redis.call('INCR', 'planted') % 1000 == 1 then codes[#codes + 1] = AckCode.APPLIED elseif run_record and lease_token",
   ],
   order: ['sequences/join_sequences.lua', 'return predecessor ~= nil', 'return false'],
+  'order-topic': [
+    'topics/partitions.lua',
+    "'ZRANGEBYLEX', Key.partition_queues, '[' .. partition, range_end",
+    "'ZREVRANGEBYLEX', Key.partition_queues, range_end, '[' .. partition",
+  ],
   concurrency: ['limits/queue_limits.lua', 'in_flight = tonumber(in_flight)', 'in_flight = nil'],
+  'concurrency-key': ['limits/keys/key_policy.lua', 'tonumber(per_key_text)', 'tonumber(per_key_text) and 99'],
   rate: ['limits/queue_limits.lua', 'count * limits.rate.period_ms', 'limits.rate.period_ms'],
   quota: ['limits/named/window_logs.lua', 'used = used + bucket[2]', 'used = bucket[2]'],
 }
