@@ -151,6 +151,22 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     await hf.entity(support, 'one').delete()
     await expectTranscript(tab, '')
   })
+
+  test.each([undefined, () => []])('shows a deletion that a live page missed while it connected (%#)', async (load) => {
+    const app = chatApp(sdk, { chat: defineChat<UIMessage>('support', load ? { load } : {}) })
+    const { hf, route, page, reload } = await app.start(counting)
+    await page.sendMessage({ text: 'A' })
+    const [serve, deleted] = [route.getMockImplementation(), gate()]
+    route.mockImplementation(async (request) => {
+      if (request.url.includes('known-version')) await deleted.passed
+      return serve?.(request) as Promise<Response>
+    })
+    const tab = await reload({ live: true })
+    await expectTranscript(tab, 'A / 1')
+    await hf.entity(support, 'one').delete()
+    deleted.open()
+    await expectTranscript(tab, '')
+  })
 })
 
 test('shortens a loaded chat that exceeds the payload limit', async () => {

@@ -51,12 +51,12 @@ export class PageHistory {
 
   /** Returns the stored messages with the changes that the page has yet to send. */
   load(event: HistoryEvent, current: readonly UiMessage[]): readonly UiMessage[] {
-    const { messages, version, awaited, expectsChange, isNew } = event
+    const { messages, version, awaited, expectsChange, isNew, isUnstored } = event
     const { remove, edited } = this.#changes(current)
     const kept = this.#cutOff.size > 0 ? [] : edited
     this.reset(messages)
     this.#isStored ||= !isNew
-    this.revision = { version, awaited, expectsChange }
+    this.revision = { version, awaited, expectsChange, isUnstored }
     return messages
       .filter(({ id }) => !remove.includes(id))
       .map((message) => kept.find(({ id }) => id === message.id) ?? message)

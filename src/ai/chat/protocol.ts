@@ -2,7 +2,8 @@
  * What the page and the route send each other. Every request has the chat's id in the `id` parameter.
  *
  * - GET streams a `HistoryEvent`, and then the chunks of the open answer.
- * - GET with a `known-version` parameter sends `CHANGED` once the history has another version.
+ * - GET with a `known-version` parameter sends `CHANGED` once the history has another version. The parameter `stored`
+ *   says that the page has a stored history, so that a missing one has been deleted.
  * - POST takes a `TurnRequest`, and streams the chunks of its answer. It responds with 204 if the page is out of date,
  *   or with 409 if the page must also show why its message was refused.
  * - POST with a `ClaimRequest` responds with 204 to the one page that may run the page tools, and with 409 to others.
@@ -36,6 +37,8 @@ export type Revision = {
   readonly awaited?: readonly CallAddress[] | undefined
   /** True if the server is about to add an answer that it does not stream. */
   readonly expectsChange?: boolean | undefined
+  /** True if the chat is empty or comes from `load`, and the store has no history of it. */
+  readonly isUnstored?: boolean | undefined
 }
 
 export type PageResult = Part & { readonly messageId: string }

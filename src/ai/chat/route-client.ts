@@ -2,7 +2,7 @@
 
 import type { Unset } from '../../core/options/unset.ts'
 import type { Part } from '../sdk.ts'
-import { CHANGED } from './protocol.ts'
+import { CHANGED, type Revision } from './protocol.ts'
 
 const BACKOFF_MS = 100
 const BACKOFF_MS_MAX = 5_000
@@ -90,12 +90,11 @@ export class RouteClient {
   }
 
   /** Resolves when the history no longer has this version. The user sees no error of this wait, so it never gives up. */
-  async untilChanged(version: string, signal: AbortSignal): Promise<void> {
+  async untilChanged({ version, isUnstored }: Revision, signal: AbortSignal): Promise<void> {
+    const query = `&known-version=${version ?? ''}${version === undefined || isUnstored ? '' : '&stored'}`
     for (let failures = 0, refusals = 0; ; failures++) {
       await backOff(failures, signal)
-      const response = await this.#retry({ method: 'GET', signal }, signal, `&known-version=${version}`).catch(
-        () => null,
-      )
+      const response = await this.#retry({ method: 'GET', signal }, signal, query).catch(() => null)
       refusals = response === null ? refusals + 1 : 0
       if (response === null) await backOff(refusals, signal, REFUSED_BACKOFF_MS_MAX)
       else for await (const { type } of readEvents(response, signal)) if (type === CHANGED) return

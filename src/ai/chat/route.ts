@@ -60,7 +60,9 @@ export function chatRoute(
     const stored = new StoredChat(hf, entity, id)
     const version = searchParams.get('known-version')
     if (request.method === 'GET')
-      return version === null ? await resume(stored, request) : awaitChange(stored, request, version)
+      return version === null
+        ? await resume(stored, request)
+        : awaitChange(stored, request, version, searchParams.has('stored'))
     if (request.method === 'POST')
       return await withTurnRequest(request, clientInternals(hf).engine.payloadBytesMax, (sent) =>
         'claim' in sent ? claimTools(stored, sent) : startTurn(stored, request, sent, user),
@@ -98,6 +100,7 @@ async function resume(chat: StoredChat, request: Request): Promise<Response> {
     isNew: chat.isUnknown(shown),
     errorText,
     ...(waitingFollowUps(view.state).length > 0 && { expectsChange: true }),
+    ...((view.imported !== undefined || isNew(shown)) && { isUnstored: true }),
     ...revisionOf(shown),
   } satisfies HistoryEvent
   if (job === undefined || !history.isAnswering)
@@ -105,17 +108,17 @@ async function resume(chat: StoredChat, request: Request): Promise<Response> {
   return await streamAnswer(chat, job.id, { request, opening: [history], base: history.version })
 }
 
-function awaitChange(chat: StoredChat, request: Request, version: string): Response {
+function awaitChange(chat: StoredChat, request: Request, version: string, wasStored: boolean): Response {
   const watch = chat.watch()
   request.signal.addEventListener('abort', () => void watch.return())
   async function* changes(): AsyncGenerator<readonly Part[]> {
-    let isFirst = true
+    let mayBeUnstored = !wasStored
     try {
       for await (const _ of request.signal.aborted ? [] : watch) {
         const { shown } = await chat.read()
         // The page of a chat that is not stored has the messages from `load`.
-        if (!(isFirst && isNew(shown)) && versionOf(shown) !== version) return yield [{ type: CHANGED }]
-        isFirst = false
+        if (!(mayBeUnstored && isNew(shown)) && versionOf(shown) !== version) return yield [{ type: CHANGED }]
+        mayBeUnstored = false
       }
     } catch (error) {
       if (!isHoldfastError(error)) throw error

@@ -219,10 +219,11 @@ export class ChatTransport {
 
   /** Reloads in the background. The page's next request ends the wait, and reports any lasting refusal itself. */
   #awaitChange(signal: AbortSignal, isExpected = false): void {
-    const { version = '', awaited = [], expectsChange } = this.history.revision
+    const { revision } = this.history
+    const { awaited = [], expectsChange } = revision
     if (!isExpected && !expectsChange && !this.options.live && awaited.length === 0) return
     this.client
-      .untilChanged(version, signal)
+      .untilChanged(revision, signal)
       .then(() => (signal.aborted ? undefined : this.#reload(this.#connect(this.#call), undefined)))
       .catch(() => undefined)
   }
