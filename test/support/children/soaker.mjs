@@ -84,18 +84,20 @@ async function produce(round) {
   void wait.finally(() => waits.delete(wait))
 }
 
-async function isQuiet(client) {
+async function countUnfinished(client) {
   const { counts } = await client.stats()
-  return counts.queued + counts.scheduled + counts.running + counts.retry_wait === 0
+  return counts.queued + counts.scheduled + counts.running + counts.retry_wait
 }
 
-/** Resolves when every job has ended. */
+/** Resolves when every job has ended. A busy machine leaves a backlog, so the parent is told of any progress. */
 async function quiet() {
   await Promise.all(waits)
-  for (;;) {
-    const areQuiet = await Promise.all([hf, wildHf].map((client) => isQuiet(client).catch(() => false)))
-    if (areQuiet.every(Boolean)) return
-    await setTimeout(100)
+  for (let fewest = Number.POSITIVE_INFINITY; ; await setTimeout(100)) {
+    const counts = await Promise.all([hf, wildHf].map((client) => countUnfinished(client).catch(() => fewest)))
+    const unfinished = counts[0] + counts[1]
+    if (unfinished === 0) return
+    if (unfinished < fewest) say('unfinished', unfinished)
+    fewest = Math.min(fewest, unfinished)
   }
 }
 
