@@ -1,4 +1,4 @@
-// The process of one stress case. It has its own, because reading a million jobs would block the other cases.
+// Runs one stress case in its own process, because reading a million jobs would block the other cases.
 import { runCase } from './case.mjs'
 
 // The listeners of the `exit` event stop the server and the workers.

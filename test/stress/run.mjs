@@ -13,7 +13,7 @@ import { BUGS, buildWithBug, PLANTED_FOLDER } from './planted.mjs'
 const HOUR_MS = 3_600_000
 /** A case often leaves a core idle, for example while it waits for leases to expire. */
 const CASES_AT_ONCE = 3
-/** Such a fleet runs alone, because it needs about 8 GB of memory and would starve other cases. */
+/** A case with this many workers runs alone, because it needs about 8 GB of memory and would starve other cases. */
 const LARGE_FLEET = 100
 const { values, positionals: names } = parseArgs({
   allowPositionals: true,

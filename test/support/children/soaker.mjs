@@ -89,7 +89,7 @@ async function countUnfinished(client) {
   return counts.queued + counts.scheduled + counts.running + counts.retry_wait
 }
 
-/** Resolves when every job has ended. A busy machine leaves a backlog, so the parent is told of any progress. */
+/** Resolves when every job has ended. A busy machine leaves a backlog, so this reports its progress to the parent. */
 async function quiet() {
   await Promise.all(waits)
   for (let fewest = Number.POSITIVE_INFINITY; ; await setTimeout(100)) {

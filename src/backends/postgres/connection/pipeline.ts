@@ -36,7 +36,7 @@ const isPrimitive = (value: unknown): boolean => value === null || typeof value 
 /** The driver does not document these methods of its connection. Without one, statements are sent one at a time. */
 const MESSAGES = ['close', 'parse', 'bind', 'describe', 'execute', 'sync'] as const
 
-/** Nor does it document which methods of a query object it calls. Its own query class shows whether they still apply. */
+/** The driver calls these undocumented methods of a query. Pipelines are used only if its own query class has them. */
 const HANDLERS = [
   'handleRowDescription',
   'handleDataRow',
