@@ -22,4 +22,9 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
     store: 'memory',
     bug: 'a late timer skipped past a waiting event',
   },
+  {
+    seed: 425,
+    file: 'test/simulation/simulation.test.ts',
+    bug: 'during a repartition, explain named a blocker for the head of an old partition',
+  },
 ]

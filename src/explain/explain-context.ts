@@ -5,7 +5,7 @@
 
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { newestReplayId, readReplays } from '../actors/kernel/replay-reads.ts'
-import type { KeyUsage, QueuePolicy, Reply, StoredJob, Topic } from '../backends/protocol/index.ts'
+import type { KeyUsage, QueuePolicy, Reply, StoredJob } from '../backends/protocol/index.ts'
 import { NO_LIMITS } from '../backends/shared/limits.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRecord, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
@@ -14,7 +14,7 @@ import { isStalled } from '../findings/backlog-progress.ts'
 import { type Finding, notChecked } from '../findings/finding.ts'
 import { GRACE_MS, unexplainedWait } from '../findings/rules.ts'
 import { isUnchecked, readStoreFindings } from '../findings/store.ts'
-import { partitionsBefore } from '../partitions/partition.ts'
+import { blockingHeads } from '../partitions/blocking-heads.ts'
 import { countInterruptions } from '../steps/interruptions.ts'
 import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import { type Blocker, blockersOf, type ExplainContext, type Head, type SequencePosition } from './blockers.ts'
@@ -259,14 +259,8 @@ async function readBlockingHead(
 ): Promise<Head | null> {
   const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [queue] })
   const topic = topics.find((each) => each.topic === queue)
-  const backlogs = topic?.backlogs ?? []
-  const ownBacklog = backlogs.find((backlog) => backlog.partition === partition && backlog.head.id === id) ?? null
-  const predecessors = topic === undefined || ownBacklog?.isOld === true ? [] : oldPartitions(topic, partition)
-  const blockingBacklogs = backlogs.filter((backlog) =>
-    backlog.isOld ? predecessors.includes(backlog.partition) : backlog.partition === partition,
-  )
-  const blockingBacklog = blockingBacklogs.find(({ head }) => head.id !== id)
-  return blockingBacklog === undefined ? null : readHead(blockingBacklog.head.id, backend)
+  const [head] = blockingHeads(id, partition, topic)
+  return head === undefined ? null : readHead(head, backend)
 }
 
 /** Returns null unless the job is behind the head of a sequence. */
@@ -284,9 +278,6 @@ async function readHead(id: JobId, backend: BackendActor): Promise<Head | null> 
   if (head?.state !== 'scheduled') return head
   return { ...head, ...(await readStepStatus(head, backend, { running: [], attempts: [] })) }
 }
-
-const oldPartitions = ({ partitions: count, partitionsBefore: before }: Topic, partition: number): readonly number[] =>
-  before === null ? [] : partitionsBefore(partition, { before, count })
 
 async function readRunningIdsWithKey(queue: string, key: string, backend: BackendActor): Promise<readonly string[]> {
   const query = { queue, states: ['running'], type: null, limit: RUNNING_MAX, cursor: null } as const

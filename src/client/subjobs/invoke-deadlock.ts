@@ -6,11 +6,12 @@
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
-import type { PartitionBacklog, StoredJob } from '../../backends/protocol/index.ts'
+import type { StoredJob, Topic } from '../../backends/protocol/index.ts'
 import { sequenceId } from '../../core/call-order.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
+import { blockingHeads } from '../../partitions/blocking-heads.ts'
 import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachWithTriggers } from '../dependencies/relatives.ts'
 
@@ -29,22 +30,20 @@ export async function findDeadlock(
   backend: BackendActor,
   followed: 'all' | 'attached',
 ): Promise<Deadlock | null> {
-  const backlogsByTopic = new Map<string, readonly PartitionBacklog[]>()
+  const visitedTopics = new Map<string, Topic | undefined>()
   const visitedSequences = new Set<string>()
   const sequenceHead = async (job: StoredJob): Promise<readonly JobId[]> => {
     if (job.sequence === undefined || job.state !== 'waiting' || visitedSequences.has(sequenceId(job))) return []
     visitedSequences.add(sequenceId(job))
     return (await backend.ask('sequence.get', { queue: job.queue, key: job.sequence, limit: 1 })).ids
   }
-  const partitionHeads = async ({ id, queue, partition }: StoredJob): Promise<readonly JobId[]> => {
-    if (!backlogsByTopic.has(queue)) {
+  const partitionHeads = async ({ id, queue }: StoredJob, partition: number): Promise<readonly JobId[]> => {
+    if (!visitedTopics.has(queue)) {
       const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [queue] })
-      backlogsByTopic.set(queue, topics.find(({ topic }) => topic === queue)?.backlogs ?? [])
+      const topic = topics.find((each) => each.topic === queue)
+      visitedTopics.set(queue, topic)
     }
-    const backlogs = backlogsByTopic.get(queue) ?? []
-    if (backlogs.some(({ isOld, head }) => isOld && head.id === id)) return []
-    // After a repartition, the new partitions wait for all old ones.
-    return backlogs.filter((each) => each.isOld || each.partition === partition).map(({ head }) => head.id)
+    return blockingHeads(id, partition, visitedTopics.get(queue))
   }
   // A breadth-first search over the jobs that the call waits for. Reaching the caller means that there is a cycle.
   const waiterOf = new Map<JobId, JobId | undefined>(subJobIds(group).map((id) => [id, undefined]))
@@ -54,7 +53,7 @@ export async function findDeadlock(
     visited = waiterOf.size
     for await (const [job, triggers] of eachWithTriggers(unfinished, backend)) {
       const calls = triggers.filter((trigger) => trigger.startsWith(triggerId('caller'))).map(parseGroupTrigger)
-      const heads = await (job.partition === null ? sequenceHead(job) : partitionHeads(job))
+      const heads = await (job.partition === null ? sequenceHead(job) : partitionHeads(job, job.partition))
       const subJobs = calls.flatMap((call) => (call.isDetached && followed === 'attached' ? [] : subJobIds(call)))
       for (const id of [...heads, ...subJobs]) if (!waiterOf.has(id)) waiterOf.set(id, job.id)
     }
@@ -63,7 +62,7 @@ export async function findDeadlock(
   for (let id = waiterOf.get(group.caller); id !== undefined; id = waiterOf.get(id)) cycle.push(id)
   // The reads are not atomic. If one of these jobs has finished since, their waits may never have overlapped.
   if ((await unfinishedOf(cycle, backend)).length < cycle.length) return findDeadlock(group, backend, followed)
-  return { hasSequences: visitedSequences.size > 0, topics: [...backlogsByTopic.keys()] }
+  return { hasSequences: visitedSequences.size > 0, topics: [...visitedTopics.keys()] }
 }
 
 /** Only warns, because a handler may race its call against a timeout, or may not await a detached call. */

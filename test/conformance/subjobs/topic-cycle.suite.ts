@@ -1,12 +1,19 @@
 /** Tests sub-jobs that lead back to the topic of a caller, and the explanation of a job behind a suspended head. */
 import { handle, type JobContext } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
 import { captureWarnings } from '../../support/warnings.ts'
 import type { SuiteContext } from '../harness.ts'
-import { caller, echo, UNSERVED } from './jobs.ts'
+import { caller, echo, range, UNSERVED } from './jobs.ts'
 
 const topics = { orders: { partitions: 1 }, audit: { partitions: 1 } }
 const ORDERS = { topic: 'orders', key: 'a' } as const
+
+/** Returns a key of the given partition, out of four. */
+const keyIn = (partition: number) =>
+  range(100)
+    .map(String)
+    .find((key) => partitionOf(hashOfKey(key), 4) === partition)
 
 const workerOptions = (run: (ctx: JobContext, input: unknown) => unknown) => ({
   queues: ['default', 'orders', 'audit'],
@@ -72,6 +79,22 @@ export function topicCycleSuite({ harness }: SuiteContext): void {
       await hf.cancel(String(withCode('TOPIC_DEADLOCK')[0]?.job_id))
       await harness().worker(hf, options)
       expect(await first.result()).toBe(1)
+    })
+
+    it.each([
+      { partition: 1, warnings: 0 },
+      { partition: 2, warnings: 1 },
+    ])('follows only the old partitions that block partition $partition', async ({ partition, warnings }) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ topics: { ...topics, orders: { partitions: 2 } }, logger })
+      const options = workerOptions((ctx, target) => ctx.invoke('other', echo, 1, target as typeof ORDERS))
+      await hf.enqueue(caller, { topic: 'orders', key: keyIn(partition) }, { topic: 'audit', key: 'a' })
+      await hf.enqueue(caller, { topic: 'audit', key: 'a' }, { topic: 'orders', key: keyIn(0) })
+      await hf.repartition('orders', 4)
+      for (const queue of ['orders', 'audit']) await hf.runUntilEmpty({ ...options, queues: [queue] })
+      expect(withCode('TOPIC_DEADLOCK')).toHaveLength(warnings)
+      await hf.runUntilEmpty(options)
+      expect((await hf.stats()).counts.completed).toBe(warnings === 0 ? 4 : 0)
     })
   })
 }

@@ -327,6 +327,18 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       await hf.repartition('orders', 2)
     })
 
+    it.each([2, 3, 8])('explains which head blocks a job during a repartition to %i', async (count) => {
+      const hf = await harness().connect({ topics })
+      const [[otherHead], [head, follower]] = [await put(hf, b, 1), await put(hf, keyIn(3), 2)]
+      const [first] = await put(hf, keyIn(0, 0, 24), 1)
+      await hf.repartition('orders', count)
+      const [[afterFirst], [afterOther]] = [await put(hf, keyIn(0, 0, 24), 1), await put(hf, keyIn(1, 0, 24), 1)]
+      const blockerOf = async (id = '') =>
+        (await hf.explain(id))?.blockers.flatMap((each) => (each.kind === 'behind_head' ? each.jobId : []))
+      const blockers = await Promise.all([first, otherHead, head, follower, afterFirst, afterOther].map(blockerOf))
+      expect(blockers).toEqual([[], [], [], [head], [first], [otherHead]])
+    })
+
     // Guarantees: K6.
     it('reruns the job of a dead worker before the jobs behind it', async () => {
       const hf = await harness().connect({ topics })
