@@ -27,4 +27,9 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
     file: 'test/simulation/simulation.test.ts',
     bug: 'during a repartition, explain named a blocker for the head of an old partition',
   },
+  {
+    seed: 507,
+    file: 'test/simulation/simulation.test.ts',
+    bug: 'explain omitted a key pause from before the queue became a topic',
+  },
 ]

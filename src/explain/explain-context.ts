@@ -6,6 +6,7 @@
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import { newestReplayId, readReplays } from '../actors/kernel/replay-reads.ts'
 import type { KeyUsage, QueuePolicy, Reply, StoredJob } from '../backends/protocol/index.ts'
+import { blockingHeads } from '../backends/shared/blocking-heads.ts'
 import { NO_LIMITS } from '../backends/shared/limits.ts'
 import { type AttemptRecord, isTerminal, type JobId, type JobRecord, type JobRelative } from '../core/job.ts'
 import { originOf } from '../core/origin.ts'
@@ -14,7 +15,6 @@ import { isStalled } from '../findings/backlog-progress.ts'
 import { type Finding, notChecked } from '../findings/finding.ts'
 import { GRACE_MS, unexplainedWait } from '../findings/rules.ts'
 import { isUnchecked, readStoreFindings } from '../findings/store.ts'
-import { blockingHeads } from '../partitions/blocking-heads.ts'
 import { countInterruptions } from '../steps/interruptions.ts'
 import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import { type Blocker, blockersOf, type ExplainContext, type Head, type SequencePosition } from './blockers.ts'
@@ -240,10 +240,12 @@ async function readPolicy(
   return { ...pauseState, limits: { maxInFlight, inFlight, rate, throttledInMs, ...keyLimit } }
 }
 
-/** Returns null if no key setting can block the job. Topics have no settings per key. */
+/** Returns null if no key setting can block the job. */
 async function readKeyUsage(job: ReadyJob, backend: BackendActor): Promise<KeyUsage | null> {
   const { queue, concurrencyKey, partition, state } = job
-  if (concurrencyKey === null || partition !== null || state === 'running' || state === 'waiting') return null
+  if (concurrencyKey === null || state === 'running' || state === 'waiting') return null
+  // Topics reject key settings. Only the memory store still applies those from before the queue became a topic.
+  if (partition !== null && backend.backend.name !== 'memory') return null
   const { keys } = await backend.ask('key.list', { queue, keys: [concurrencyKey], limit: 1, cursor: null })
   return keys[0] ?? null
 }

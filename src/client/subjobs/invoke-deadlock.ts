@@ -7,11 +7,11 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { StoredJob, Topic } from '../../backends/protocol/index.ts'
+import { blockingHeads } from '../../backends/shared/blocking-heads.ts'
 import { sequenceId } from '../../core/call-order.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
-import { blockingHeads } from '../../partitions/blocking-heads.ts'
 import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
 import { eachWithTriggers } from '../dependencies/relatives.ts'
 

@@ -246,6 +246,19 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       }
     })
 
+    it('runs or explains a job whose key was paused before its queue became a topic', async () => {
+      const before = await harness().connect()
+      await before.setPolicy('orders', { maxPerKey: 1 })
+      await before.pause('orders', { key: 'tenant' })
+      const hf = await harness().connect({ topics })
+      const { id } = await hf.enqueue(order, { customer: a, n: 1 }, { concurrencyKey: 'tenant' })
+      const isPaused = (await hf.explain(id))?.blockers.some(({ kind }) => kind === 'key_paused')
+      expect(await starts(hf)).toEqual(isPaused ? [] : [`${a} 1`])
+      if (isPaused) await hf.resume('orders', { key: 'tenant' })
+      await starts(hf)
+      expect(await hf.get(id)).toMatchObject({ state: 'completed' })
+    })
+
     it('eventually dead-letters a head that no worker can handle, and starts the next job', async () => {
       const hf = await harness().connect({ topics })
       const raw = await harness().raw()

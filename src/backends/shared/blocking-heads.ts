@@ -1,6 +1,8 @@
-import type { Topic } from '../backends/protocol/index.ts'
-import type { JobId } from '../core/job.ts'
-import { partitionsBefore } from './partition.ts'
+/** Finds the jobs that a topic job waits for, from the heads of the partitions. */
+
+import type { JobId } from '../../core/job.ts'
+import { partitionsBefore } from '../../partitions/partition.ts'
+import type { Topic } from '../protocol/index.ts'
 
 /**
  * Returns the heads that a topic job waits for. `topic` must include its backlogs.
