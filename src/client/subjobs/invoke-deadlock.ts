@@ -24,6 +24,14 @@ async function unfinishedOf(ids: readonly JobId[], backend: BackendActor): Promi
   return [...(await readStates(ids, backend))].flatMap(([id, state]) => (state === null || isTerminal(state) ? [] : id))
 }
 
+/** A partition number can mean the old or the new partition. No job of the new one is older than its head. */
+async function isInNewPartition(job: StoredJob, topic: Topic | undefined, backend: BackendActor): Promise<boolean> {
+  const backlog = topic?.backlogs?.find(({ partition, isOld }) => partition === job.partition && !isOld)
+  if (backlog === undefined) return false
+  const [head] = (await backend.ask('job.get', { ids: [backlog.head.id] })).jobs
+  return head?.position !== undefined && job.position !== undefined && head.position <= job.position
+}
+
 /** `followed` selects the calls that count as waiting. A handler need not await a detached call. */
 export async function findDeadlock(
   group: Group,
@@ -37,13 +45,16 @@ export async function findDeadlock(
     visitedSequences.add(sequenceId(job))
     return (await backend.ask('sequence.get', { queue: job.queue, key: job.sequence, limit: 1 })).ids
   }
-  const partitionHeads = async ({ id, queue }: StoredJob, partition: number): Promise<readonly JobId[]> => {
+  const partitionHeads = async (job: StoredJob, partition: number): Promise<readonly JobId[]> => {
+    const { id, queue } = job
     if (!visitedTopics.has(queue)) {
       const { topics } = await backend.ask('topic.describe', { changes: [], backlogs: [queue] })
       const topic = topics.find((each) => each.topic === queue)
       visitedTopics.set(queue, topic)
     }
-    return blockingHeads(id, partition, visitedTopics.get(queue))
+    const topic = visitedTopics.get(queue)
+    const heads = blockingHeads(id, partition, topic)
+    return heads.length <= 1 || (await isInNewPartition(job, topic, backend)) ? heads : heads.slice(0, 1)
   }
   // A breadth-first search over the jobs that the call waits for. Reaching the caller means that there is a cycle.
   const waiterOf = new Map<JobId, JobId | undefined>(subJobIds(group).map((id) => [id, undefined]))

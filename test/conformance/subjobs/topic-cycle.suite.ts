@@ -9,11 +9,11 @@ import { caller, echo, range, UNSERVED } from './jobs.ts'
 const topics = { orders: { partitions: 1 }, audit: { partitions: 1 } }
 const ORDERS = { topic: 'orders', key: 'a' } as const
 
-/** Returns a key of the given partition, out of four. */
-const keyIn = (partition: number) =>
+/** Returns a key of the given partition. */
+const keyIn = (partition: number, count = 4) =>
   range(100)
     .map(String)
-    .find((key) => partitionOf(hashOfKey(key), 4) === partition)
+    .find((key) => partitionOf(hashOfKey(key), count) === partition)
 
 const workerOptions = (run: (ctx: JobContext, input: unknown) => unknown) => ({
   queues: ['default', 'orders', 'audit'],
@@ -95,6 +95,29 @@ export function topicCycleSuite({ harness }: SuiteContext): void {
       expect(withCode('TOPIC_DEADLOCK')).toHaveLength(warnings)
       await hf.runUntilEmpty(options)
       expect((await hf.stats()).counts.completed).toBe(warnings === 0 ? 4 : 0)
+    })
+
+    it.each([
+      { age: 'old', warnings: 0 },
+      { age: 'new', warnings: 1 },
+    ])('knows that a sub-job is in the $age partition with its number', async ({ age, warnings }) => {
+      const { logger, withCode } = captureWarnings()
+      const hf = await harness().connect({ topics: { ...topics, orders: { partitions: 2 } }, logger })
+      const options = workerOptions((ctx, target) => ctx.invoke('other', echo, 1, target as typeof ORDERS))
+      const runCallers = (queue: string) =>
+        hf.runUntilEmpty({ queues: [queue], handlers: options.handlers.slice(0, 1) })
+      // This key is in partition 0 before and after the change. The new partition also waits for the old partition 1.
+      const first = { topic: 'orders', key: keyIn(0, 6) }
+      await hf.enqueue(caller, { topic: 'audit', key: 'a' }, { topic: 'orders', key: keyIn(1) })
+      await hf.enqueue(echo, 1, first)
+      await hf.enqueue(caller, first, { topic: 'audit', key: 'a' })
+      if (age === 'old') await runCallers('audit')
+      await hf.repartition('orders', 3)
+      await hf.enqueue(echo, 2, first)
+      for (const queue of ['audit', 'orders']) await runCallers(queue)
+      expect(withCode('TOPIC_DEADLOCK')).toHaveLength(warnings)
+      await hf.runUntilEmpty(options)
+      expect((await hf.stats()).counts.completed).toBe(warnings === 0 ? 6 : 1)
     })
   })
 }
