@@ -120,6 +120,20 @@ describe('a running worker when a newer release migrates', () => {
     expect(await rejection(stage.client(url))).toMatchObject(refusal)
     expect((await query('SELECT id FROM holdfast.job')).length).toBe(before)
   })
+
+  it('notices a breaking migration through its heartbeats, without running maintenance', async () => {
+    let skippedMs = 0
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + skippedMs }
+    const backend = await openBackend(url, stage.namespace, { clock })
+    stage.defer(() => backend.close())
+    const heartbeat = () =>
+      backend.call('worker.heartbeat', { workers: [], stoppedWorkerIds: [], forgetAfterMs: 1_000 })
+    await record(99, true)
+    skippedMs = 60_000
+    const isRefused = (error: unknown) => isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW'
+    await retryUntil(() => heartbeat().then(() => false, isRefused), 'the heartbeat is refused')
+    expect(await rejection(put(backend))).toMatchObject({ code: 'STORE_SCHEMA_TOO_NEW' })
+  })
 })
 
 describe('the LISTEN connection', () => {

@@ -48,7 +48,7 @@ import { runUpdates } from './jobs/update.ts'
 import { archiveKeyStatus, replayIndexStatus } from './maintenance/archive-key.ts'
 import { missingRights, partitionPublications } from './maintenance/health-checks.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
-import { checkLedger, migrate, readSchemaFiles, resolveSchema } from './migrate.ts'
+import { checkLedger, hasBreakingMigrationAfter, migrate, readSchemaFiles, resolveSchema } from './migrate.ts'
 import { EarlyNotifications } from './notify/early-notifications.ts'
 import { type Notifications, openWake } from './notify/open-wake.ts'
 import type { Placement } from './notify/owner-wake.ts'
@@ -203,7 +203,7 @@ export class PostgresBackend implements Backend {
     if (type === 'store.maintain') return (await this.maintain(request as Request<'store.maintain'>)) as Reply<T>
     // Only one worker runs maintenance, but every worker must notice a breaking migration.
     if (type === 'worker.heartbeat' && this.parts.options.clock.monotonic() - this.schemaCheckedAt >= SCHEMA_CHECK_MS)
-      void this.checkSchemaVersion().catch(() => {})
+      void this.checkForBreakingMigration().catch(() => {})
     return this.runAndNotify(type, request)
   }
 
@@ -276,6 +276,13 @@ export class PostgresBackend implements Backend {
     // Table maintenance runs once, after the last batch.
     if (reply.more) return reply
     return { ...reply, pruned: reply.pruned + (await this.parts.maintenance.run()) }
+  }
+
+  /** Every worker runs this. It avoids reading the whole ledger, which has several kilobytes and grows with each release. */
+  private async checkForBreakingMigration(): Promise<void> {
+    const { db, schema, schemaVersion, options } = this.parts
+    this.schemaCheckedAt = options.clock.monotonic()
+    if (await hasBreakingMigrationAfter(db, schema, schemaVersion)) await this.checkSchemaVersion()
   }
 
   /** Checks whether a newer version has migrated the schema since the store was opened. */

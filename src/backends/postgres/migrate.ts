@@ -136,6 +136,11 @@ async function withLongTimeouts<T>(
   }
 }
 
+export async function hasBreakingMigrationAfter(db: Queryable, schema: string, version: number): Promise<boolean> {
+  const text = 'SELECT FROM holdfast.migration WHERE breaking AND version > $1'
+  return (await db.query(unprepared(text, schema), [version])).rows.length > 0
+}
+
 /** Throws STORE_SCHEMA_TOO_NEW if a newer release has applied a breaking migration. */
 export async function checkLedger(db: PostgresDatabase, options: MigrateOptions): Promise<void> {
   const target = toTarget(db, options)
