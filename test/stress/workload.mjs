@@ -10,7 +10,7 @@ export const kindOf = (number) => KINDS[Math.floor(number / BURST) % 100] ?? 'pl
 export const keyOf = (number) => `key-${(Math.floor(number / (BURST * 100)) % 4) * 4 + (Math.floor(number / 5) % 4)}`
 
 /** The rates grow with the case, so that they do not decide its duration. */
-export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 10, perSecond: Math.max(20, jobs / 5_000) })
+export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 5, perSecond: Math.max(20, jobs / 5_000) })
 
 export const CONNECT_OPTIONS = { topics: { topic: { partitions: 8 } } }
 
