@@ -5,6 +5,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { StoredJob, Topic } from '../../backends/protocol/index.ts'
 import { blockingHeads } from '../../backends/shared/blocking-heads.ts'
@@ -24,14 +25,6 @@ async function unfinishedOf(ids: readonly JobId[], backend: BackendActor): Promi
   return [...(await readStates(ids, backend))].flatMap(([id, state]) => (state === null || isTerminal(state) ? [] : id))
 }
 
-/** A partition number can mean the old or the new partition. No job of the new one is older than its head. */
-async function isInNewPartition(job: StoredJob, topic: Topic | undefined, backend: BackendActor): Promise<boolean> {
-  const backlog = topic?.backlogs?.find(({ partition, isOld }) => partition === job.partition && !isOld)
-  if (backlog === undefined) return false
-  const [head] = (await backend.ask('job.get', { ids: [backlog.head.id] })).jobs
-  return head?.position !== undefined && job.position !== undefined && head.position <= job.position
-}
-
 /** `followed` selects the calls that count as waiting. A handler need not await a detached call. */
 export async function findDeadlock(
   group: Group,
@@ -45,6 +38,16 @@ export async function findDeadlock(
     visitedSequences.add(sequenceId(job))
     return (await backend.ask('sequence.get', { queue: job.queue, key: job.sequence, limit: 1 })).ids
   }
+  const headPositions = new Map<JobId, number | undefined>()
+  // A partition number can mean the old or the new partition. No job of the new one is older than its head.
+  const isInNewPartition = async (job: StoredJob, topic: Topic | undefined): Promise<boolean> => {
+    const id = topic?.backlogs?.find(({ partition, isOld }) => partition === job.partition && !isOld)?.head.id
+    if (id === undefined) return false
+    if (!headPositions.has(id))
+      headPositions.set(id, (await backend.ask('job.get', { ids: [id], ...WITHOUT_VALUES })).jobs[0]?.position)
+    // A head that was just deleted proves nothing, and must not hide a cycle.
+    return (headPositions.get(id) ?? 0) <= (job.position ?? 0)
+  }
   const partitionHeads = async (job: StoredJob, partition: number): Promise<readonly JobId[]> => {
     const { id, queue } = job
     if (!visitedTopics.has(queue)) {
@@ -54,7 +57,7 @@ export async function findDeadlock(
     }
     const topic = visitedTopics.get(queue)
     const heads = blockingHeads(id, partition, topic)
-    return heads.length <= 1 || (await isInNewPartition(job, topic, backend)) ? heads : heads.slice(0, 1)
+    return heads.length <= 1 || (await isInNewPartition(job, topic)) ? heads : heads.slice(0, 1)
   }
   // A breadth-first search over the jobs that the call waits for. Reaching the caller means that there is a cycle.
   const waiterOf = new Map<JobId, JobId | undefined>(subJobIds(group).map((id) => [id, undefined]))
