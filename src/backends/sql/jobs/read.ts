@@ -130,6 +130,8 @@ export function buildHistory(
   const stored = attemptRows.filter(({ id }) => id === row.id).map((attempt) => readAttempt(attempt, row.id))
   const pastAttempts = trimHistory(stored, row.trimmed_attempts ?? 0)
   if (row.state !== 'running' && row.state !== 'completed') return pastAttempts
+  // On PostgreSQL, the attempt can end after the job's row was read, and before the stored attempts are.
+  if (row.state === 'running' && stored.some(({ leaseEpoch }) => leaseEpoch >= row.lease_epoch)) return pastAttempts
   const lastAttempt: AttemptRecord = {
     attempt: row.attempt,
     outcome: row.state === 'running' ? 'running' : 'succeeded',
