@@ -69,10 +69,11 @@ function* rate({ store, stored, finalRuns, limits: { perSecond, burst } }) {
   // so a period can contain the starts of one claim whose tokens belong to the time before it.
   const allowed = store === 'postgres' ? 2 * burst : burst
   const starts = ofKind('rated', finalRuns).map(({ number }) => stored[number].startedAt)
+  // Times are counted in thousandths of a token, because fractions of a millisecond would be rounded.
   let refilledAt = 0
   for (const at of starts.sort((one, other) => one - other)) {
-    refilledAt = Math.max(refilledAt, at) + 1_000 / perSecond
-    if (refilledAt - at > (allowed * 1_000) / perSecond) yield `a job started at ${at} without a token`
+    refilledAt = Math.max(refilledAt, at * perSecond) + 1_000
+    if (refilledAt - at * perSecond > allowed * 1_000) yield `a job started at ${at} without a token`
   }
 }
 
