@@ -1,13 +1,19 @@
 // The jobs of a stress case. A job's input is its number, which decides its kind and its key.
 
-/** Each of these kinds has 1 % of the jobs. They come in bursts, so that their limits are reached. */
+/** Each of these kinds has 1 % of a round. Its jobs come in a burst, so that their limits are reached. */
 const KINDS = ['sequence', 'topic', 'capped', 'rated', 'quota', 'retried']
 const BURST = 20
+const ROUND = BURST * 100
+/** These kinds cost far more CPU time than plain jobs. After this many jobs, only every third round has them. */
+const DENSE_JOBS = 100_000
 
-export const kindOf = (number) => KINDS[Math.floor(number / BURST) % 100] ?? 'plain'
+export function kindOf(number) {
+  const hasAllKinds = number < DENSE_JOBS || Math.floor(number / ROUND) % 3 === 0
+  return (hasAllKinds && KINDS[Math.floor((number % ROUND) / BURST)]) || 'plain'
+}
 
 /** A burst has four keys, which later bursts use again. */
-export const keyOf = (number) => `key-${(Math.floor(number / (BURST * 100)) % 4) * 4 + (Math.floor(number / 5) % 4)}`
+export const keyOf = (number) => `key-${(Math.floor(number / ROUND) % 4) * 4 + (Math.floor(number / 5) % 4)}`
 
 /** The rates grow with the case, so that they do not decide its duration. */
 export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 5, perSecond: Math.max(20, jobs / 5_000) })
