@@ -8,6 +8,9 @@ import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from '../support/tuning.mjs'
 const LEASE_MS = 5_000
 /** Long enough for the lease to expire, and for another worker to recover the job. */
 const FREEZE_MS = 12_000
+const START_MS = 60_000
+/** With several threads, glibc 2.36 can lose a wake-up of libuv's pool. The process then hangs in its first imports. */
+const ONE_POOL_THREAD = { UV_THREADPOOL_SIZE: '1' }
 
 export class Fleet {
   kills = 0
@@ -29,7 +32,7 @@ export class Fleet {
 
   async start(size) {
     const fill = async () => {
-      while (this.#children.size < size && this.exits.length === 0) await this.#add()
+      while (this.#children.size < size && this.exits.length === 0) await this.#addInTime()
     }
     await Promise.all(Array.from({ length: availableParallelism() }, fill))
   }
@@ -69,10 +72,18 @@ export class Fleet {
     return child
   }
 
+  async #addInTime() {
+    const timer = setTimeout(() => {
+      throw new Error(`A worker did not start within ${START_MS} ms.`)
+    }, START_MS)
+    await this.#add()
+    clearTimeout(timer)
+  }
+
   #add() {
     const child = fork(new URL('worker.mjs', import.meta.url), [JSON.stringify(this.#settings)], {
       execArgv: [...OPTIMISE_LESS, ...COLLECT_LESS],
-      env: { ...process.env, ...KEEP_MEMORY },
+      env: { ...process.env, ...KEEP_MEMORY, ...ONE_POOL_THREAD },
     })
     this.#children.add(child)
     child.once('message', () => this.#ready.add(child))
