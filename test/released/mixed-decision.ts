@@ -47,10 +47,11 @@ async function openBuild(dist: string, url: string, execute: () => string) {
   }
 }
 
-export function mixedDecisionSuite(previousDist: () => string, folder: string): void {
+export function mixedDecisionSuite(previousDist: () => string, folder: string, answersInDecisionJob: boolean): void {
+  const oneMessage = 'Hi / output-available output-available Done'
   test.each([
-    ['previous', 'Hi / output-available / output-available Done'],
-    ['current', 'Hi / output-available output-available Done'],
+    ['previous', answersInDecisionJob ? 'Hi / output-available / output-available Done' : oneMessage],
+    ['current', oneMessage],
   ])('the other build finishes the answer to a decision that the %s build has started', async (name, transcript) => {
     const execute = vi.fn(() => 'done')
     const url = `sqlite:${join(folder, `decision-${name}.db`)}`
