@@ -6,6 +6,7 @@ export const RELEASES = [
   { version: '0.7.0', commit: '20ce977d' },
   { version: '0.8.0', commit: 'ebc863e0' },
   { version: '0.9.0', commit: '9446bc59' },
+  { version: '1.0.0', commit: 'ca1e6fcf' },
 ]
 
 /** The release that must run side by side with the current build. */

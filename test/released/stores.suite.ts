@@ -9,6 +9,7 @@ import { describeFeatures } from './feature-store.suite.ts'
 import { type Fixture, useFixture } from './fixture.ts'
 import { describeJobs } from './job-store.suite.ts'
 import type { Route } from './move.ts'
+import { describeWaiters } from './waiter-store.suite.ts'
 import { describeWorkflows } from './workflow-store.suite.ts'
 
 const SCENES = [
@@ -19,6 +20,7 @@ const SCENES = [
   describeAttempts,
   describeBlobs,
   describeEvents,
+  describeWaiters,
 ]
 
 export function describeStores(release: string, routes?: Readonly<Record<Fixture['name'], Route>>): void {

@@ -20,7 +20,7 @@ if (build === undefined || name === undefined) {
 const here = fileURLToPath(new URL('.', import.meta.url))
 const folder = join(here, name)
 const DAY = '2025-06-01T12:00:00Z'
-const entryPoints = JSON.parse(readFileSync(join(build, 'package.json'), 'utf8')).exports
+const { exports: entryPoints, version } = JSON.parse(readFileSync(join(build, 'package.json'), 'utf8'))
 /** Everything that `feature-scene.mjs` and `crash-scene.mjs` use arrived in the same release as encryption. */
 const hasFeatures = './encryption' in entryPoints
 /** Everything that `entity-scene.mjs` and `attempt-scene.mjs` use arrived in the same release as machines. */
@@ -29,6 +29,8 @@ const hasEntities = './xstate' in entryPoints
 const hasBlobs = './blobs' in entryPoints
 /** Everything that `event-scene.mjs` uses arrived in the same release as events. */
 const hasEvents = 'defineEvent' in (await import(pathToFileURL(resolve(build, 'dist/src/index.js')).href))
+/** The data of `waiter-scene.mjs` arrived in 1.0.0. */
+const hasWaiters = !version.startsWith('0.')
 const NODE_OPTIONS = `--import=${new URL('fixed-hostname.mjs', import.meta.url)}`
 
 const load = async (path) => (await runnerImport(join(here, '../support', path), { logLevel: 'error' })).module
@@ -55,6 +57,7 @@ function fill(store, url, env) {
   save(`${store}-attempts.jsonl`, run('attempt-scene.mjs', url, env))
   if (hasBlobs) save(`${store}-blobs.jsonl`, run('blob-scene.mjs', url, env))
   if (hasEvents) save(`${store}-events.jsonl`, run('event-scene.mjs', url, env))
+  if (hasWaiters) save(`${store}-waiters.jsonl`, run('waiter-scene.mjs', url, env))
 }
 
 function writeSqlite(env) {
