@@ -6,6 +6,7 @@ import { recount } from '../redis/recount/recount.ts'
 import * as redis from '../redis/stage.ts'
 import { miscounts } from '../sqlite/dump.ts'
 import { freshPath } from '../sqlite/support.ts'
+import { isLaterTable } from '../support/known-schema.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RedisCluster, type RedisClusterOptions } from '../support/servers/redis-cluster.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
@@ -46,12 +47,15 @@ const QUEUE_TABLE = /^(holdfast_)?(namespace|queue_policy|counter|series|worker|
 const QUEUE_KEY =
   /:(meta|lanes|linked|keyspace(:provisional)?|workers|beats|members|member_changes|member_expiry|task_locks|task_lock_expiry|clock|series_names|series:.*|wake:.*|nudge:.*)$/
 
+/** A table of a later release may also describe queues or workers. */
+const isJobTable = (name: string): boolean => !QUEUE_TABLE.test(name) && !isLaterTable(name)
+
 function sqliteJobTables(path: string): readonly string[] {
   const database = new Database(path)
   try {
     const tables = database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE 'holdfast%'")
     const hasRows = (name: string) => database.prepare(`SELECT 1 FROM ${name} LIMIT 1`).get() !== undefined
-    return (tables.pluck().all() as string[]).filter((name) => !QUEUE_TABLE.test(name) && hasRows(name))
+    return (tables.pluck().all() as string[]).filter((name) => isJobTable(name) && hasRows(name))
   } finally {
     database.close()
   }
@@ -62,7 +66,7 @@ async function postgresJobTables(server: PostgresServer): Promise<readonly strin
   try {
     const { rows } = await client.query("SELECT tablename FROM pg_tables WHERE schemaname = 'holdfast'")
     const found: string[] = []
-    for (const name of rows.map(({ tablename }) => String(tablename)).filter((each) => !QUEUE_TABLE.test(each)))
+    for (const name of rows.map(({ tablename }) => String(tablename)).filter(isJobTable))
       if ((await client.query(`SELECT 1 FROM holdfast.${name} LIMIT 1`)).rows.length > 0) found.push(name)
     return found
   } finally {

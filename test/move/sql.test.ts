@@ -9,6 +9,7 @@ import { grantsFor } from '#dist/src/backends/postgres/migrate.js'
 import type { MovedJob } from '#dist/src/backends/protocol/index.js'
 import { tablesOf } from '#dist/src/backends/sql/move/tables.js'
 import { type ReleasedStore, STORES } from '../released/store.ts'
+import { IS_LATER_BUILD, isLaterTable, KNOWN_TABLES } from '../support/known-schema.ts'
 import { silent } from '../support/silent.ts'
 import { prepareWrites, TOPICS } from './closed-writes.ts'
 import { FENCE, jobOf, openSide, pagesOf } from './records.ts'
@@ -100,8 +101,13 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
     const stored = await sql<{ name: string; columns: number }>(CATALOG[dialect].tables)
     const listed = [...tablesOf(dialect).map(({ name }) => name), 'namespace', 'migration']
     expect(stored.map(({ name }) => name).sort()).toEqual(listed.sort())
-    for (const { name } of tablesOf(dialect).filter(({ fate }) => fate === 'moved'))
-      expect(stored).toContainEqual({ name, columns: COLUMN_COUNTS[name]?.[dialect === 'sqlite' ? 0 : 1] })
+    expect(KNOWN_TABLES).toEqual(expect.arrayContaining(listed.filter((name) => !isLaterTable(name))))
+    for (const { name } of tablesOf(dialect).filter(({ fate }) => fate === 'moved')) {
+      const columns = stored.find((table) => table.name === name)?.columns
+      const known = COLUMN_COUNTS[name]?.[dialect === 'sqlite' ? 0 : 1]
+      if (IS_LATER_BUILD) expect(columns, name).toBeGreaterThanOrEqual(known ?? 0)
+      else expect(columns, name).toBe(known)
+    }
   })
 
   test('clearing a namespace leaves none of its rows, and all rows of the others', async () => {

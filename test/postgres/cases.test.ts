@@ -101,16 +101,16 @@ describe('a running worker when a newer release migrates', () => {
     await query('ALTER TABLE holdfast.job ADD COLUMN later integer NOT NULL DEFAULT 7')
     await query('ALTER TABLE holdfast.archive ADD COLUMN later integer')
     await query('CREATE INDEX later ON holdfast.job (later)')
-    await record(98, false)
+    await record(9998, false)
     for (let n = 0; n < 5; n += 1) await hf.enqueue(task, n)
     await done(hf, 10)
     await hf.maintain()
     expect(errors).toEqual([])
-    await record(99, true)
+    await record(9999, true)
     const refusal = {
       code: 'STORE_SCHEMA_TOO_NEW',
       retryable: false,
-      message: expect.stringContaining('migrated to 99 (later) by a later release'),
+      message: expect.stringContaining('migrated to 9999 (later) by a later release'),
     }
     expect(await rejection(hf.maintain())).toMatchObject(refusal)
     expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
@@ -128,7 +128,7 @@ describe('a running worker when a newer release migrates', () => {
     stage.defer(() => backend.close())
     const heartbeat = () =>
       backend.call('worker.heartbeat', { workers: [], stoppedWorkerIds: [], forgetAfterMs: 1_000 })
-    await record(99, true)
+    await record(9999, true)
     skippedMs = 60_000
     const isRefused = (error: unknown) => isHoldfastError(error) && error.code === 'STORE_SCHEMA_TOO_NEW'
     await retryUntil(() => heartbeat().then(() => false, isRefused), 'the heartbeat is refused')

@@ -8,6 +8,7 @@ import * as postgres from '#dist/src/backends/postgres/migrate.js'
 import { lastVersion } from '#dist/src/backends/sql/migration.js'
 import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
 import { freshPath } from '../sqlite/support.ts'
+import { IS_LATER_BUILD } from '../support/known-schema.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'
 import { RELEASES } from './releases.mjs'
 import { pathOf, postgresSchemaOf } from './store.ts'
@@ -31,6 +32,8 @@ test.each([
   { name: 'SQLite', dialect: sqlite, version: 28, digest: '9576ce749426' },
 ])('the routines of $name change only together with a migration', ({ dialect, version, digest }) => {
   const { migrations, routines } = dialect.readSchemaFiles()
+  // A later release that has added a migration may have any routines.
+  if (IS_LATER_BUILD && lastVersion(migrations) > version) return
   expect(lastVersion(migrations)).toBe(version)
   expect(createHash('sha256').update(normalized(routines)).digest('hex').slice(0, 12)).toBe(digest)
 })

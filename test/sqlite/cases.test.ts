@@ -36,16 +36,16 @@ it('keeps a worker running after an additive migration, and stops it with a clea
     later.prepare("INSERT INTO holdfast_migration VALUES (?, 'later', 'x', ?, 0)").run(version, breaking)
   later.exec('ALTER TABLE holdfast_job ADD COLUMN later INTEGER NOT NULL DEFAULT 7')
   later.exec('CREATE INDEX later ON holdfast_job (later)')
-  record(98, 0)
+  record(9998, 0)
   for (let n = 0; n < 5; n += 1) await hf.enqueue(task, n)
   await retryUntil(async (see) => see((await hf.stats()).counts.completed) === 5, 'all is done')
   await hf.maintain()
   expect(errors).toEqual([])
-  record(99, 1)
+  record(9999, 1)
   const refusal = {
     code: 'STORE_SCHEMA_TOO_NEW',
     retryable: false,
-    message: expect.stringContaining('migrated to 99 (later) by a later release'),
+    message: expect.stringContaining('migrated to 9999 (later) by a later release'),
   }
   expect(await rejection(hf.maintain())).toMatchObject(refusal)
   expect(await rejection(hf.enqueue(task, 1))).toMatchObject(refusal)
