@@ -52,14 +52,14 @@ const WITHOUT_CLIENT = Object.entries({
   ],
   handlers: ['workers/handler-worker.js', 'workers/handler-process.js'],
   definitions: ['src/definitions/job-definition.js', 'src/definitions/handler.js', 'src/client/jobs/enqueue.js'],
-  blobs: ['src/blobs/blobs.js'],
+  blobs: ['src/integrations/blobs/blobs.js'],
 }).map(([name, paths]) => ({ name, loaded: loadedBy(paths) }))
 
 // Handler threads and other entry points use these modules, and should not load the whole client for them.
 const extras = loadedBy([
   'src/transactions/step-commit.js',
   'src/definitions/batch-handler.js',
-  'src/entities/handler.js',
+  'src/rules/entities/handler.js',
   ...['./ai', './callbacks', './node'].map((name) => exports[name].default),
 ])
 // The backends share a dozen tiny modules.

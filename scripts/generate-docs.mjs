@@ -7,7 +7,12 @@ import { ERROR_CODES } from '../dist/src/core/errors.js'
 import { FAILURE_CLASSES, JOB_STATES } from '../dist/src/core/job.js'
 import { TRANSITIONS } from '../dist/src/core/job-machine.js'
 import { WARNING_ACTIONS, WARNINGS } from '../dist/src/core/warning-codes.js'
-import { BUCKETS_S, JOB_DURATION_BUCKETS_S, JOB_DURATION_QUEUES_MAX, METRICS } from '../dist/src/observe/metric-list.js'
+import {
+  BUCKETS_S,
+  JOB_DURATION_BUCKETS_S,
+  JOB_DURATION_QUEUES_MAX,
+  METRICS,
+} from '../dist/src/observe/metrics/metric-list.js'
 import { apiPages } from './api-reference/pages.mjs'
 import { clockChangesTable } from './clock-changes.mjs'
 import { aclRules, CONDITIONAL, redisCommands } from './redis-commands.mjs'

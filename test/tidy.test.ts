@@ -303,7 +303,7 @@ describe('conventions', () => {
     expect(source.filter((file) => file.endsWith('/index.ts'))).toEqual([
       'src/backends/protocol/index.ts',
       'src/index.ts',
-      'src/xstate/index.ts',
+      'src/integrations/xstate/index.ts',
     ])
   })
 })

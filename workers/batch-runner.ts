@@ -5,7 +5,7 @@ import {
   callBatch,
   type ItemMessage,
   type Mark,
-} from '../src/actors/batches/batch-arguments.ts'
+} from '../src/actors/features/batches/batch-arguments.ts'
 import type { Failure } from '../src/core/job.ts'
 import { fromCloneable } from '../src/core/values/structured-clone.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'

@@ -1,7 +1,7 @@
 /** Finds and runs the entity handlers of a module. The module's own copy of Holdfast does the work. */
 import type { JobContext } from '../src/definitions/job-context.ts'
 import type { Middleware } from '../src/definitions/middleware.ts'
-import type { Exchange, ModuleInput, ModuleOutput, RunMessage } from '../src/entities/exchange.ts'
+import type { Exchange, ModuleInput, ModuleOutput, RunMessage } from '../src/rules/entities/exchange.ts'
 import { sendable } from './clonable.ts'
 import type { EntityIdentity, ModuleUse } from './member-protocol.ts'
 import { type PreparedOutput, prepareOutput } from './run-values.ts'

@@ -19,7 +19,7 @@ import type { InvokeMethod, InvokeSettings } from '../src/core/steps/invoke-argu
 import type { OmittedOutput } from '../src/core/values/serializable-output.ts'
 import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
 import type { TakeRequest } from '../src/definitions/named-limit.ts'
-import type { MarkerMethod } from '../src/steps/markers.ts'
+import type { MarkerMethod } from '../src/rules/steps/markers.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
 import type { MemberData, MemberReply, MemberRequest, ProgramMessage } from './member-protocol.ts'
 

@@ -4,12 +4,12 @@
  * runner.
  */
 import { setTimeout } from 'node:timers/promises'
-import type { BatchOutcome, ItemMessage } from '../src/actors/batches/batch-arguments.ts'
+import type { BatchOutcome, ItemMessage } from '../src/actors/features/batches/batch-arguments.ts'
 import type { RunRequest } from '../src/actors/pool/run-message.ts'
 import { callMonitored, requireNoFailure } from '../src/core/steps/failure-monitor.ts'
 import type { UnlimitedCode } from '../src/core/warning-codes.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'
-import type { ModuleInput } from '../src/entities/exchange.ts'
+import type { ModuleInput } from '../src/rules/entities/exchange.ts'
 import { runBatch } from './batch-runner.ts'
 import { type ExportedEntity, type ModuleHandler, runMessage } from './entity-runner.ts'
 import type { RunReply } from './handler-protocol.ts'

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { S3Client } from '@aws-sdk/client-s3'
-import { fileBlobs, s3Blobs } from '../../dist/src/blobs/blobs.js'
+import { fileBlobs, s3Blobs } from '../../dist/src/integrations/blobs/blobs.js'
 import { clientOptions } from '../../scripts/seaweedfs.mjs'
 import { connect, defineJob, handle } from '../holdfast.mjs'
 import { machineTime } from '../machine-time.mjs'

@@ -8,10 +8,10 @@ import type { AttemptListener } from './attempt/job-actor.ts'
 import type { Dispatcher } from './dispatch/dispatcher.ts'
 import type { Notifier } from './dispatch/notifier.ts'
 import type { FleetMember, MemberRecord, Membership } from './kernel/membership.ts'
-import type { Child } from './kernel/supervisor.ts'
 import type { TaskLocks } from './kernel/task-locks.ts'
 import type { LostSlot } from './pool/lost-slots.ts'
 import type { Model } from './pool/model.ts'
+import type { Child } from './supervisor.ts'
 
 /** A service's view of its worker. */
 export interface ServiceHost {

@@ -1,5 +1,5 @@
 /**
- * What a store does for `holdfast move`. `src/move/` makes every decision. It never resends an import: after any
+ * What a store does for `holdfast move`. `src/cli/move/` makes every decision. It never resends an import: after any
  * failure, the next run clears the target and copies everything again.
  */
 import { HoldfastError } from '../core/errors.ts'

@@ -3,13 +3,13 @@
  * holds no leases. Closing a client stops the workers that it started.
  */
 
+import { LimitCalls } from '../actors/attempt/limits/limit-calls.ts'
 import {
   DependencyResolver,
   type DependencyResolverOptions,
   flushBriefly,
-} from '../actors/dependencies/dependency-resolver.ts'
+} from '../actors/features/dependencies/dependency-resolver.ts'
 import { BackendActor } from '../actors/kernel/backend-actor.ts'
-import { LimitCalls } from '../actors/kernel/limit-calls.ts'
 import type { MeterSwitch } from '../actors/kernel/meter.ts'
 import type { SpanSwitch } from '../actors/kernel/spans.ts'
 import { AttemptCounts } from '../actors/maintenance/attempt-counts.ts'
@@ -40,9 +40,9 @@ import type {
 } from '../definitions/job-requests.ts'
 import type { Argument, InputFor } from '../definitions/job-types.ts'
 import type { SignalSchemas } from '../definitions/signals.ts'
-import type { Explanation } from '../explain/explain.ts'
-import { warnOfFullStore } from '../findings/store.ts'
 import { canRequireWorkerCode, importWorkerCode, requireWorkerCode } from '../load-worker.ts'
+import type { Explanation } from '../observe/explain/explain.ts'
+import { warnOfFullStore } from '../observe/findings/store.ts'
 import { findTracing } from '../observe/tracing.ts'
 import type { Transaction } from '../transactions/caller-transaction.ts'
 import type { Engine } from '../worker/engine.ts'

@@ -1,7 +1,7 @@
 /** The options of `connect()`, their validation, and the dependencies that a client is given. */
 
 import type { Inspect } from '../actors/attempt/lifecycle.ts'
-import type { SubJobService } from '../actors/steps/sub-job-service.ts'
+import type { SubJobService } from '../actors/attempt/steps/sub-job-service.ts'
 import type { Backend } from '../backends/backend.ts'
 import type { PoolOptions } from '../backends/postgres/connection/pool-options.ts'
 import type { ClientOptions } from '../backends/redis/connection/client-options.ts'
@@ -22,9 +22,9 @@ import { type FeedOptions, type ParsedFeed, parseFeed } from '../definitions/fee
 import { type Middleware, parseMiddleware } from '../definitions/middleware.ts'
 import { parseRetention, type Retention, type RetentionOptions } from '../definitions/retention.ts'
 import { parseTopics, type TopicOptions } from '../definitions/topic.ts'
-import { type MetricsRegistry, parseRegistry } from '../observe/registry.ts'
+import { type MetricsRegistry, parseRegistry } from '../observe/metrics/registry.ts'
 import type { Tracing } from '../observe/tracing.ts'
-import { CallbackUrls } from '../steps/callback-urls.ts'
+import { CallbackUrls } from '../rules/steps/callback-urls.ts'
 import type { SubJobs } from './subjobs/sub-job-services.ts'
 
 /** An ioredis `Redis` or `Cluster` client. Holdfast only reads its connection settings. */

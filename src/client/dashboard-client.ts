@@ -13,14 +13,14 @@ import { isTrigger } from '../core/trigger.ts'
 import { VERSION } from '../core/version.ts'
 import { type DashboardClient, dashboards } from '../dashboard/server/dashboard.ts'
 import type { ClientMethods, DataSource, LinkedJob } from '../dashboard/server/data-source.ts'
-import { readHookStatus } from '../explain/hook-status.ts'
-import { readLimitUsage } from '../explain/limit-status.ts'
-import { readHeads } from '../explain/step-summaries.ts'
-import { readUnresolved } from '../findings/dead-letters.ts'
-import { withLimitFindings } from '../findings/named-limits.ts'
-import { readStoreFindings } from '../findings/store.ts'
-import { type ScheduleInfo, toScheduleInfo } from '../schedules/schedule-info.ts'
-import { toRecords } from '../steps/checkpoint.ts'
+import { readHookStatus } from '../observe/explain/hook-status.ts'
+import { readLimitUsage } from '../observe/explain/limit-status.ts'
+import { readHeads } from '../observe/explain/step-summaries.ts'
+import { readUnresolved } from '../observe/findings/dead-letters.ts'
+import { withLimitFindings } from '../observe/findings/named-limits.ts'
+import { readStoreFindings } from '../observe/findings/store.ts'
+import { type ScheduleInfo, toScheduleInfo } from '../rules/schedules/schedule-info.ts'
+import { toRecords } from '../rules/steps/checkpoint.ts'
 import type { Engine } from '../worker/engine.ts'
 import { infosOf, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import { type BulkClient, bulkCalls } from './bulk/bulk-client.ts'
@@ -112,7 +112,8 @@ export const dataSourceOf = (
   namedLimits: () => readLimitUsage(backend, null),
   setLimitPause: async (target, forMs) =>
     (await import('./limits/limit-admin.ts')).setLimitPause({ backend, limits }, target, forMs),
-  limitWaits: async (jobs) => (await import('../explain/listed-limit-waits.ts')).readListedLimitWaits(jobs, backend),
+  limitWaits: async (jobs) =>
+    (await import('../observe/explain/listed-limit-waits.ts')).readListedLimitWaits(jobs, backend),
   pausedKeys: (query) => backend.ask('key.list', { ...query, keys: null, onlyPaused: true }),
   publishedAfter: async (positions) => {
     if (positions.length === 0) return []

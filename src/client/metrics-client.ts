@@ -2,11 +2,11 @@
 import { Membership } from '../actors/kernel/membership.ts'
 import type { Reply } from '../backends/protocol/index.ts'
 import { DEFAULTS, LIMITS } from '../core/options/config.ts'
-import type { DemandInput, KeyReading } from '../observe/demand.ts'
-import { Metrics } from '../observe/metrics.ts'
-import type { QueueAndType } from '../observe/process-metrics.ts'
-import type { MetricsRegistry } from '../observe/registry.ts'
-import type { WorkerCounts } from '../observe/store-metrics.ts'
+import type { DemandInput, KeyReading } from '../observe/metrics/demand.ts'
+import { Metrics } from '../observe/metrics/metrics.ts'
+import type { QueueAndType } from '../observe/metrics/process-metrics.ts'
+import type { MetricsRegistry } from '../observe/metrics/registry.ts'
+import type { WorkerCounts } from '../observe/metrics/store-metrics.ts'
 import type { Engine, WorkerSettings } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 import { polledCounts } from './cached-counts.ts'
@@ -43,7 +43,8 @@ export function createMetrics(context: MetricsContext): Metrics {
     ping: () => backend.ask('store.health', {}),
     queues: polledCounts(backend, clock),
     keys: (queues: readonly string[]) => readKeys(queues, backend),
-    demand: async (input: DemandInput) => (await import('../observe/demand.ts')).readQueueDemand(backend, input),
+    demand: async (input: DemandInput) =>
+      (await import('../observe/metrics/demand.ts')).readQueueDemand(backend, input),
     workers: () => countWorkers(membership, backend),
     topics: () => topics.list({ withOwners: false }),
     streams: () => streams.list(),

@@ -2,10 +2,10 @@
 
 import type { EntityAddress, EntityKind } from '../backends/protocol/index.ts'
 import type { JobId, JobRecord } from '../core/job.ts'
-import type { EntityHeader } from '../entities/header.ts'
-import type { InstanceFilter } from '../entities/instance-filter.ts'
-import type { StateFilter } from '../entities/state-visits.ts'
-import type { UnresolvedDeadLetter } from '../findings/dead-letters.ts'
+import type { UnresolvedDeadLetter } from '../observe/findings/dead-letters.ts'
+import type { EntityHeader } from '../rules/entities/header.ts'
+import type { InstanceFilter } from '../rules/entities/instance-filter.ts'
+import type { StateFilter } from '../rules/entities/state-visits.ts'
 import type { ApiResponse, Count, JobRow } from './job-api.ts'
 import type { MachineInstance, PublishedCharts } from './machine-api.ts'
 

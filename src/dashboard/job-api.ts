@@ -4,8 +4,8 @@ import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState, WaitKind }
 import type { BulkError } from '../definitions/bulk.ts'
 import type { AfterHook } from '../definitions/job-requests.ts'
 import type { StepRecord } from '../definitions/step.ts'
-import type { Explanation } from '../explain/explain.ts'
-import type { ListedLimitWait } from '../explain/listed-limit-waits.ts'
+import type { Explanation } from '../observe/explain/explain.ts'
+import type { ListedLimitWait } from '../observe/explain/listed-limit-waits.ts'
 import type { Cause } from './causes.ts'
 
 export interface ApiResponse {

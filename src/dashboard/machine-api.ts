@@ -1,7 +1,7 @@
 /** The types with which the dashboard inspects durable machines. The conventions in `api.ts` apply. */
 import type { JobId } from '../core/job.ts'
-import type { AcceptedEvent, MachineChart } from '../entities/machine-chart.ts'
-import type { ActorStatus, MachineStep, StateVisit } from '../entities/machine-state.ts'
+import type { AcceptedEvent, MachineChart } from '../rules/entities/machine-chart.ts'
+import type { ActorStatus, MachineStep, StateVisit } from '../rules/entities/machine-state.ts'
 import type { ApiResponse } from './job-api.ts'
 
 export interface PublishedChart {

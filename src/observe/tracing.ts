@@ -12,7 +12,7 @@ import { toFailure } from '../core/failure.ts'
 import type { Failure, JobDefinition, JobState } from '../core/job.ts'
 import { originOf, withOrigin } from '../core/origin.ts'
 import { VERSION } from '../core/version.ts'
-import type { QueueAndType } from './process-metrics.ts'
+import type { QueueAndType } from './metrics/process-metrics.ts'
 
 type Api = typeof import('@opentelemetry/api')
 

@@ -21,9 +21,9 @@ import { HoldfastError } from '../core/errors.ts'
 import type { Payload } from '../core/job.ts'
 import { misuse, reportAsMisuse } from '../core/steps/misuse.ts'
 import { type Codec, parseCodec } from '../core/values/codec.ts'
-import { headText } from '../steps/checkpoint.ts'
-import { requireCapacity } from '../steps/checkpoint-cache.ts'
-import { encodeResult } from '../steps/result.ts'
+import { headText } from '../rules/steps/checkpoint.ts'
+import { requireCapacity } from '../rules/steps/checkpoint-cache.ts'
+import { encodeResult } from '../rules/steps/result.ts'
 import {
   type AsynchronousTransaction,
   hasMethods,

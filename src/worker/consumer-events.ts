@@ -1,5 +1,5 @@
 /** The events that a stream consumer emits. */
-import type { BatchFailure } from '../actors/streams/batch-run.ts'
+import type { BatchFailure } from '../actors/features/streams/batch-run.ts'
 import type { HoldfastError } from '../core/errors.ts'
 import type { Failure } from '../core/job.ts'
 import type { EventPlace } from '../definitions/stream.ts'

@@ -2,9 +2,10 @@
  * Shows a worker to `explain` and the dashboard while it loads its modules at startup. The worker cannot claim yet, so
  * these heartbeats request no locks, and name no topics and no peer group. A quick start sends none.
  */
-import type { Child } from '../actors/kernel/supervisor.ts'
+
 import { TaskLocks } from '../actors/kernel/task-locks.ts'
 import type { HeartbeatSender } from '../actors/maintenance/heartbeat.ts'
+import type { Child } from '../actors/supervisor.ts'
 import type { WorkerService } from '../actors/worker-service.ts'
 import type { TimerHandle } from '../core/clock.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'

@@ -2,8 +2,9 @@
  * Gathers a worker's problems for its heartbeat. A service adds its own with `reportedProblems`. Any other reason for a
  * failing health check is sent as `unhealthy`.
  */
-import type { Admission } from '../actors/admission/admission.ts'
+
 import type { AttemptEnvironment } from '../actors/attempt/attempt.ts'
+import type { Admission } from '../actors/features/admission/admission.ts'
 import type { MemberRecord } from '../actors/kernel/membership.ts'
 import type { WorkerService } from '../actors/worker-service.ts'
 import type { Heartbeat } from '../backends/protocol/index.ts'

@@ -17,9 +17,9 @@ import { DEFAULTS } from '../core/options/config.ts'
 import type { Warn } from '../core/telemetry.ts'
 import { NODE_VERSION, VERSION } from '../core/version.ts'
 import type { Handler } from '../definitions/handler.ts'
-import { allStates, type ChartSource, eventTypesOf } from '../entities/machine-chart.ts'
-import { MACHINE_MESSAGES } from '../entities/machine-state.ts'
-import { PACKED_CHARTS_BYTES_MAX, packChart } from '../entities/packed-chart.ts'
+import { allStates, type ChartSource, eventTypesOf } from '../rules/entities/machine-chart.ts'
+import { MACHINE_MESSAGES } from '../rules/entities/machine-state.ts'
+import { PACKED_CHARTS_BYTES_MAX, packChart } from '../rules/entities/packed-chart.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const NAMES_MAX = 10

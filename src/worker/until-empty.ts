@@ -1,6 +1,7 @@
 /** Decides when the worker of `runUntilEmpty()` has no job left. */
-import type { DependencyResolver } from '../actors/dependencies/dependency-resolver.ts'
+
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
+import type { DependencyResolver } from '../actors/features/dependencies/dependency-resolver.ts'
 import type { WorkerService } from '../actors/worker-service.ts'
 import { DueWait } from './due-wait.ts'
 

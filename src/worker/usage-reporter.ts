@@ -1,7 +1,7 @@
 /** Gathers a worker's memory, CPU, pools, resources and handler limits for its heartbeats and metrics. */
 
-import type { Admission, HandlerStatus } from '../actors/admission/admission.ts'
-import type { CapacityLimits } from '../actors/admission/capacity.ts'
+import type { Admission, HandlerStatus } from '../actors/features/admission/admission.ts'
+import type { CapacityLimits } from '../actors/features/admission/capacity.ts'
 import type { PoolActor, PoolStatus } from '../actors/pool/pool-actor.ts'
 import type { WorkerService } from '../actors/worker-service.ts'
 import { type Clock, systemTimers, type Timers } from '../core/clock.ts'

@@ -5,10 +5,10 @@
  * Checks run only while the process has a pending wait.
  */
 
-import type { Admission } from '../actors/admission/admission.ts'
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import { markHandler, type ResultWaits } from '../actors/attempt/result-waits.ts'
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
+import type { Admission } from '../actors/features/admission/admission.ts'
 import { WITHOUT_VALUES } from '../actors/kernel/job-reads.ts'
 import { readStates } from '../actors/kernel/store-reads.ts'
 import type { WorkerService } from '../actors/worker-service.ts'

@@ -1,5 +1,5 @@
 /** The limits of a worker that can change while it runs, and the validation of `worker.resize()`. */
-import type { CapacityLimits } from '../actors/admission/capacity.ts'
+import type { CapacityLimits } from '../actors/features/admission/capacity.ts'
 import { invalidArgument } from '../core/errors.ts'
 import { refuseUnknown, show } from '../core/options/config.ts'
 import type { Unset } from '../core/options/unset.ts'

@@ -37,12 +37,12 @@ const QUESTION = '"turn":"t","message":{"id":"m","role":"user","parts":[{"type":
 
 /** Each file that calls `withBody`, with its route and the fields of a valid request. */
 const ROUTES = {
-  'ai/chat-response.ts': [poster((request) => chatResponse(hf, id, request), 'http://app.test'), QUESTION],
-  'ai/chat/turn-request.ts': [
+  'integrations/ai/chat-response.ts': [poster((request) => chatResponse(hf, id, request), 'http://app.test'), QUESTION],
+  'integrations/ai/chat/turn-request.ts': [
     poster(chatRoute(hf, defineChat('chat'), { authorize: () => true }), 'http://app.test?id=a'),
     QUESTION,
   ],
-  'callbacks/callbacks.ts': [callback(), '"done":true'],
+  'integrations/callbacks/callbacks.ts': [callback(), '"done":true'],
   'dashboard/server/request-body.ts': [poster(hf.dashboard(access), 'http://app.test/api/jobs'), '"type":"a"'],
 }
 

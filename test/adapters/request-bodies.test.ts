@@ -33,13 +33,13 @@ test.each([
 
 test('no route reads a body without withBody', () => {
   const reads = sources
-    .filter(({ file, code }) => !file.startsWith('http/') && RECEIVES_REQUESTS.test(code))
+    .filter(({ file, code }) => !file.startsWith('core/http/') && RECEIVES_REQUESTS.test(code))
     .flatMap(({ file, code }) => readsIn(code).map((read) => `${file}: ${read}`))
   // These adapters pass the framework's cached body, or the unread stream, on to a route.
   expect(reads.sort()).toEqual([
-    'adapters/hono.ts: .arrayBuffer?.()',
-    'adapters/hono.ts: .text()',
-    'adapters/http-exchange.ts: incoming.iterator',
+    'integrations/adapters/hono.ts: .arrayBuffer?.()',
+    'integrations/adapters/hono.ts: .text()',
+    'integrations/adapters/http-exchange.ts: incoming.iterator',
   ])
 })
 
@@ -53,13 +53,15 @@ test('every route and adapter refuses the bodies that would exhaust its heap', a
     ...{ busy: 503, smallWhileBusy: accepted, large: accepted },
   }
   const routes = sources.filter(({ code }) => /\bwithBody\(/.test(code))
-  const adapters = sources.filter(({ file, code }) => /^adapters\//.test(file) && /export \w+ dashboard\b/.test(code))
+  const adapters = sources.filter(
+    ({ file, code }) => /^integrations\/adapters\//.test(file) && /export \w+ dashboard\b/.test(code),
+  )
   expect(JSON.parse(stdout.slice(stdout.indexOf('{"routes"')))).toEqual({
     routes: {
       ...Object.fromEntries(routes.map(({ file }) => [file, statuses])),
-      'callbacks/callbacks.ts': { ...statuses, deep: 413 },
+      'integrations/callbacks/callbacks.ts': { ...statuses, deep: 413 },
     },
-    adapters: Object.fromEntries(adapters.map(({ file }) => [file.split(/[/.]/)[1], 413])),
+    adapters: Object.fromEntries(adapters.map(({ file }) => [file.split(/[/.]/)[2], 413])),
     others: { spaces: 200, form: 413, multipart: 413, text: 413, binary: 200, binaryWhileBusy: 503, cloned: 413 },
   })
 })

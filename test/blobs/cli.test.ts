@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { connect } from 'holdfast'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { type BlobStore, fileBlobs } from '#dist/src/blobs/blobs.js'
 import { checkBlobs } from '#dist/src/cli/doctor/blobs.js'
+import { type BlobStore, fileBlobs } from '#dist/src/integrations/blobs/blobs.js'
 import { DIST } from '../bundle/bundle.ts'
 import { cliOnFile, runCli, temporaryFolder } from '../support/cli.ts'
 import { silent } from '../support/silent.ts'
@@ -17,7 +17,7 @@ const app = join(folder, 'app.mjs')
 writeFileSync(
   app,
   `import { defineJob, handle } from ${JSON.stringify(pathToFileURL(join(DIST, 'src/index.js')))}
-  import { fileBlobs } from ${JSON.stringify(pathToFileURL(join(DIST, 'src/blobs/blobs.js')))}
+  import { fileBlobs } from ${JSON.stringify(pathToFileURL(join(DIST, 'src/integrations/blobs/blobs.js')))}
   export const blobs = fileBlobs(new URL('blobs', import.meta.url))
   export default [handle(defineJob('shout'), (text) => text.toUpperCase())]`,
 )

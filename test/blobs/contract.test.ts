@@ -2,7 +2,7 @@
 import { chmodSync, mkdtempSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { fileBlobs } from '#dist/src/blobs/blobs.js'
+import { fileBlobs } from '#dist/src/integrations/blobs/blobs.js'
 import { temporaryFolder } from '../support/cli.ts'
 import { requirePosix } from '../support/platform.ts'
 import { blobStoreContract } from './contract.suite.ts'

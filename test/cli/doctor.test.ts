@@ -212,7 +212,7 @@ describe('Redis', () => {
   it('fails a user that has a blob store, but may not scan for its references', async () => {
     expect((await doctorWithout('+hscan')).check('rights for blobs')?.status).toBe('note')
     const { path } = new BlobFolder()
-    const entry = new URL('../../dist/src/blobs/blobs.js', import.meta.url)
+    const entry = new URL('../../dist/src/integrations/blobs/blobs.js', import.meta.url)
     writeFileSync(
       `${path}/blobs.mjs`,
       `import { fileBlobs } from '${entry}'\nexport const blobs = fileBlobs('${path}')`,

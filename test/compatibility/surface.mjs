@@ -79,7 +79,7 @@ export async function surfaceOf(folder) {
   const routes = Object.keys(createRoutes({})).map((route) => route.replaceAll(/:\w+/g, '*'))
   add('route', routes)
 
-  const { METRICS } = await load('dist/src/observe/metric-list.js')
+  const { METRICS } = await load('dist/src/observe/metrics/metric-list.js')
   for (const [name, { type, labels }] of Object.entries(METRICS))
     add(type, [name, ...labels.map((label) => `${name}{${label}}`)])
   return [...new Set(lines)]

@@ -5,7 +5,7 @@ import type { SeriesBucket } from '#dist/src/backends/protocol/index.js'
 import { countAttempt, type SeriesOutcome } from '#dist/src/core/series.js'
 import type { Chart, Overview, QueueDetail } from '#dist/src/dashboard/api.js'
 import { buildCharts, finishedSeries, intervalsTo } from '#dist/src/dashboard/server/overview/series-sum.js'
-import { byQueue } from '#dist/src/findings/series-totals.js'
+import { byQueue } from '#dist/src/observe/findings/series-totals.js'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 
 const MINUTE = 60_000

@@ -1,7 +1,7 @@
 /** Tests the step routes and the layout of the step timeline. */
 import { afterAll, expect, test } from 'vitest'
 import type { Job, JobActionResult, JobSteps } from '#dist/src/dashboard/job-api.js'
-import { stepWaterfall } from '#dist/src/steps/waterfall.js'
+import { stepWaterfall } from '#dist/src/rules/steps/waterfall.js'
 import { ask, type CallOptions, createFixture } from '../support/dashboard.ts'
 import { runOrders, stepped } from '../support/stepped.ts'
 

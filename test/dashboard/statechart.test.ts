@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { type AnyStateMachine, createActor, createMachine } from 'xstate'
 import { layOutChart } from '#dist/src/dashboard/statechart/layout.js'
 import type { Point, Rect } from '#dist/src/dashboard/statechart/rows.js'
-import { acceptedEvents, allStates, type ChartState } from '#dist/src/entities/machine-chart.js'
+import { acceptedEvents, allStates, type ChartState } from '#dist/src/rules/entities/machine-chart.js'
 import { order, tangle } from '../support/chart-machines.mjs'
 import { fc } from '../support/fast-check.ts'
 

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type * as Bullmq from 'bullmq'
-import type { ImportResult } from '#dist/src/importer/import-bullmq.js'
+import type { ImportResult } from '#dist/src/cli/importer/import-bullmq.js'
 import type { RedisServer } from '../support/servers/redis-server.ts'
 
 export const isFullRun = process.env.HOLDFAST_IMPORT_FULL === '1'

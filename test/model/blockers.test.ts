@@ -3,9 +3,9 @@
 import type { JobRecord, JobState } from 'holdfast'
 import { JOB_STATES } from 'holdfast'
 import { describe, expect, test } from 'vitest'
-import { type Blocker, blockersOf, type ExplainContext, type QueueLimits } from '#dist/src/explain/blockers.js'
-import { explainJob } from '#dist/src/explain/explain.js'
-import { formatDuration } from '#dist/src/explain/wording.js'
+import { type Blocker, blockersOf, type ExplainContext, type QueueLimits } from '#dist/src/observe/explain/blockers.js'
+import { explainJob } from '#dist/src/observe/explain/explain.js'
+import { formatDuration } from '#dist/src/observe/explain/wording.js'
 import type { WorkerInfo } from '#dist/src/worker/worker-list.js'
 import { fc } from '../support/fast-check.ts'
 

@@ -1,6 +1,6 @@
 // Runs a move, and lets a test act around each of its writes.
-import { Move } from '#dist/src/move/move.js'
-import { withStore } from '#dist/src/move/store.js'
+import { Move } from '#dist/src/cli/move/move.js'
+import { withStore } from '#dist/src/cli/move/store.js'
 
 const WRITES = ['setMark', 'clear', 'import', 'finishImport']
 

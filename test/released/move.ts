@@ -1,6 +1,6 @@
 /** Moves a released store with `holdfast move`, so that the checks of its scenes run on the target. */
 import { join } from 'node:path'
-import { moveStore } from '#dist/src/move/move.js'
+import { moveStore } from '#dist/src/cli/move/move.js'
 import { miscounts as postgresMiscounts } from '../postgres/dump.ts'
 import { miscounts as sqliteMiscounts } from '../sqlite/dump.ts'
 import { PostgresServer } from '../support/servers/postgres-server.ts'

@@ -15,7 +15,7 @@ import {
 import { rehearse } from 'holdfast/testing'
 import { pino } from 'pino'
 import { describe, expect, it } from 'vitest'
-import { batchSizeOf } from '#dist/src/actors/batches/batch-buffer.js'
+import { batchSizeOf } from '#dist/src/actors/features/batches/batch-buffer.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { SeededRandom } from '../simulation/random.ts'

@@ -1,9 +1,9 @@
 /** Tests what a claim asks for, without a store: its scope, and the candidate queues on a store that scans beside claims. */
 
 import { describe, expect, it } from 'vitest'
-import { wantedJobs } from '#dist/src/actors/batches/batch-dispatch.js'
 import { scopeOfClaim } from '#dist/src/actors/dispatch/claim-scope.js'
 import { QueueOrder } from '#dist/src/actors/dispatch/queue-order.js'
+import { wantedJobs } from '#dist/src/actors/features/batches/batch-dispatch.js'
 
 describe('the scope of a claim', () => {
   const scope = ({ plan: { starts = 20, ...plan } = {}, offset = 0, batches = null, burst = null } = {}) =>

@@ -10,7 +10,7 @@ import {
 } from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { Admission } from '#dist/src/actors/admission/admission.js'
+import { Admission } from '#dist/src/actors/features/admission/admission.js'
 import { openClient } from '#dist/src/client/client.js'
 import { readFullHealth } from '#dist/src/client/full-health.js'
 import { queuesHeadline } from '../../src/dashboard/ui/queue-state.ts'

@@ -1,7 +1,7 @@
 /** Tests the actor kernel: bounded mailboxes, replies with a deadline, restarts and escalation. */
 import { describe, expect, it } from 'vitest'
 import { Actor } from '#dist/src/actors/kernel/actor.js'
-import { Supervisor } from '#dist/src/actors/kernel/supervisor.js'
+import { Supervisor } from '#dist/src/actors/supervisor.js'
 import { systemClock } from '#dist/src/core/clock.js'
 import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'

@@ -1,7 +1,7 @@
 /** Tests which states of a named limit are findings. */
 import { expect, test } from 'vitest'
-import type { LimitUsage } from '#dist/src/explain/limit-status.js'
-import { limitFindings } from '#dist/src/findings/named-limits.js'
+import type { LimitUsage } from '#dist/src/observe/explain/limit-status.js'
+import { limitFindings } from '#dist/src/observe/findings/named-limits.js'
 import { HOUR } from '../support/keys.ts'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'
 

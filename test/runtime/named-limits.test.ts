@@ -1,7 +1,7 @@
 /** Tests named limits with a real worker in virtual time: backlogs, outages, pauses and code that runs again. */
 import { defineJob, defineLimit, handle, handleBatch, type JobContext, type LimitGrant, retry, Snooze } from 'holdfast'
 import { expect, test } from 'vitest'
-import { JointTake } from '#dist/src/actors/kernel/joint-take.js'
+import { JointTake } from '#dist/src/actors/attempt/limits/joint-take.js'
 import type { LimitChange } from '#dist/src/backends/protocol/index.js'
 import { changeLimit } from '#dist/src/backends/shared/named-limit.js'
 import { settledAt, virtualClient } from '../support/virtual-client.ts'

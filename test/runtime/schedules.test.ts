@@ -7,7 +7,7 @@ import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
-import type { ScheduleOptions } from '#dist/src/schedules/options.js'
+import type { ScheduleOptions } from '#dist/src/rules/schedules/options.js'
 import { codeOf } from '../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../support/virtual-client.ts'
 

@@ -1,7 +1,7 @@
 /** Tests how the dependency resolver runs triggers, on the memory store and in virtual time. */
 import { describe, expect, it } from 'vitest'
-import { DependencyResolver } from '#dist/src/actors/dependencies/dependency-resolver.js'
-import type { FiredTrigger, TriggerHandlers } from '#dist/src/actors/dependencies/triggers.js'
+import { DependencyResolver } from '#dist/src/actors/features/dependencies/dependency-resolver.js'
+import type { FiredTrigger, TriggerHandlers } from '#dist/src/actors/features/dependencies/triggers.js'
 import { BackendActor } from '#dist/src/actors/kernel/backend-actor.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { parseConnectOptions } from '#dist/src/client/connect-options.js'

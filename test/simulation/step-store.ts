@@ -2,7 +2,7 @@
 import { decodeValue } from '#dist/src/backends/codec.js'
 import type { JobSteps, LeaseRef, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobContext } from '#dist/src/definitions/job-context.js'
-import { headOf, toRecords } from '#dist/src/steps/checkpoint.js'
+import { headOf, toRecords } from '#dist/src/rules/steps/checkpoint.js'
 import { SimulatedStore } from './faulty-backend.ts'
 
 export class StepStore extends SimulatedStore {

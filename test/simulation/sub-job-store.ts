@@ -1,10 +1,10 @@
 /** A simulated store that checks the invariants of sub-jobs, failure hooks and live output after every message. */
-import { decodeLine, parseChunk } from '#dist/src/actors/live-output/chunk.js'
+import { decodeLine, parseChunk } from '#dist/src/actors/attempt/live-output/chunk.js'
 import { decodeValue } from '#dist/src/backends/codec.js'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition, type JobState } from '#dist/src/core/job.js'
 import type { HookInput } from '#dist/src/index.js'
-import { type Group, parseGroupTrigger } from '#dist/src/steps/sub-jobs.js'
+import { type Group, parseGroupTrigger } from '#dist/src/rules/steps/sub-jobs.js'
 import { SimulatedStore } from './faulty-backend.ts'
 
 /** `number` increases within one run of a handler. */

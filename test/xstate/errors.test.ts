@@ -15,7 +15,7 @@ import {
   sendTo,
   spawnChild,
 } from 'xstate'
-import { defineMachine, handleMachine, testMachine } from '#dist/src/xstate/index.js'
+import { defineMachine, handleMachine, testMachine } from '#dist/src/integrations/xstate/index.js'
 import { start, states, unstubbed } from './start.ts'
 
 const errorWith = (code: string, text: string): unknown =>

@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
-import * as internals from '#dist/src/xstate/internals.js'
+import * as internals from '#dist/src/integrations/xstate/internals.js'
 import { states } from './start.ts'
 
 const require = createRequire(import.meta.url)

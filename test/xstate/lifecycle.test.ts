@@ -1,7 +1,7 @@
 /** Finished children, imported snapshots and resumed instances, with virtual time. */
 import { expect, test, vi } from 'vitest'
 import { assign, createActor, createMachine, sendTo, spawnChild, toPromise, waitFor } from 'xstate'
-import { defineMachine, testMachine } from '#dist/src/xstate/index.js'
+import { defineMachine, testMachine } from '#dist/src/integrations/xstate/index.js'
 import { start, states } from './start.ts'
 
 test.each([

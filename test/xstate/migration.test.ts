@@ -2,7 +2,7 @@
 import { defineJob } from 'holdfast'
 import { describe, expect, test } from 'vitest'
 import { assign, createMachine, fromPromise, fromTransition, sendTo } from 'xstate'
-import { fromJob, type MachineTest, type StoredSnapshot } from '#dist/src/xstate/index.js'
+import { fromJob, type MachineTest, type StoredSnapshot } from '#dist/src/integrations/xstate/index.js'
 import { type Config, start, states, unstubbed } from './start.ts'
 
 type Migrate = (snapshot: StoredSnapshot) => StoredSnapshot

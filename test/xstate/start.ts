@@ -6,7 +6,7 @@ import {
   type MachineTest,
   type TestMachineOptions,
   testMachine,
-} from '#dist/src/xstate/index.js'
+} from '#dist/src/integrations/xstate/index.js'
 
 export const unstubbed = (): AnyActorLogic => fromPromise(() => Promise.reject(new Error('the real promise has run')))
 

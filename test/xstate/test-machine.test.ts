@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { assign, createMachine, emit, fromPromise, setup } from 'xstate'
 import { defineJob } from '#dist/src/index.js'
-import { defineMachine, fromJob, jobContext, testMachine } from '#dist/src/xstate/index.js'
+import { defineMachine, fromJob, jobContext, testMachine } from '#dist/src/integrations/xstate/index.js'
 import { start, states, unstubbed } from './start.ts'
 
 const order = states({

@@ -8,7 +8,14 @@ import { expect, onTestFinished, test } from 'vitest'
 import { createMachine as createMachine4 } from 'xstate-4'
 import { createMachine as createMachine518 } from 'xstate-5.18'
 import { assign, createMachine, fromPromise, setup } from 'xstate-5.19'
-import { defineMachine, durableActor, fromJob, handleMachine, jobContext, testMachine } from '#dist/src/xstate/index.js'
+import {
+  defineMachine,
+  durableActor,
+  fromJob,
+  handleMachine,
+  jobContext,
+  testMachine,
+} from '#dist/src/integrations/xstate/index.js'
 import { temporaryFolder } from '../support/cli.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))

@@ -8,8 +8,8 @@
 import type { Ack, Checkpoint, JobUpdate, LeaseRef, NewLogLine, OutputChunk } from '../../backends/protocol/index.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, Payload } from '../../core/job.ts'
-import type { EnqueueKey } from '../../steps/key.ts'
-import type { CallEvent, ResumePoint } from '../../steps/resume-point.ts'
+import type { EnqueueKey } from '../../rules/steps/key.ts'
+import type { CallEvent, ResumePoint } from '../../rules/steps/resume-point.ts'
 import type { UploadFailure } from '../kernel/blobs.ts'
 
 export interface Enqueued {

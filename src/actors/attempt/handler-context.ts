@@ -24,7 +24,7 @@ import {
   type TakePart,
   type TakeRequest,
 } from '../../definitions/named-limit.ts'
-import type { CallbackMarker, MarkerMethod } from '../../steps/markers.ts'
+import type { CallbackMarker, MarkerMethod } from '../../rules/steps/markers.ts'
 import type { JobInfo } from '../pool/run-message.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import { PendingCalls, rejectOnThrow } from './pending-calls.ts'

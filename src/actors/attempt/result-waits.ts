@@ -7,7 +7,7 @@
  */
 import type { Timers } from '../../core/clock.ts'
 import type { JobId } from '../../core/job.ts'
-import { currentStepOwner } from '../steps/step-call.ts'
+import { currentStepOwner } from './steps/step-call.ts'
 
 const MARKER_PREFIX = 'holdfastHandler'
 const MARKER_PATTERN = new RegExp(`${MARKER_PREFIX}\\d+`)

@@ -5,10 +5,10 @@ import { isUnreadableError, isWrapped, unreadableError } from '../../backends/va
 import type { Payload } from '../../core/job.ts'
 import { caughtCode } from '../../core/telemetry.ts'
 import type { Handler } from '../../definitions/handler.ts'
-import { OutputBuffer } from '../live-output/output-buffer.ts'
 import { ackRelease, ackSuspension, ackUnreadable, exhaustedFailure } from './attempt.ts'
 import { warnIfKeyMissing } from './definition-defaults.ts'
 import type { JobActor, StartGate } from './job-actor.ts'
+import { OutputBuffer } from './live-output/output-buffer.ts'
 import { failureOf } from './user-values.ts'
 
 const POSTPONE_MS = 1_000

@@ -18,11 +18,11 @@ import { fromCloneable, toCloneable } from '../../core/values/structured-clone.t
 import type { TakeRequest } from '../../definitions/named-limit.ts'
 import type { PublishOptions } from '../../definitions/stream.ts'
 import type { ThreadServices } from '../pool/run-services.ts'
-import { restoreEnqueue, ThreadSteps } from '../steps/thread-steps.ts'
 import { inJobContext } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import type { Enqueued } from './attempt-updates.ts'
 import { InlineTransport } from './inline-transport.ts'
+import { restoreEnqueue, ThreadSteps } from './steps/thread-steps.ts'
 
 export class AttemptServices implements ThreadServices {
   readonly #owner: AttemptOwner

@@ -11,7 +11,7 @@ import { succeedsWithin } from '../../core/clock.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { retentionOf } from '../../definitions/retention.ts'
-import { countInterruptions, INTERRUPTIONS_MAX } from '../../steps/interruptions.ts'
+import { countInterruptions, INTERRUPTIONS_MAX } from '../../rules/steps/interruptions.ts'
 import type { JobActor } from '../attempt/job-actor.ts'
 import { localDispatchers } from './recall.ts'
 

@@ -12,7 +12,7 @@ import {
   retentionIn,
   SCHEDULED_JOB_MIN_MS,
 } from '../../definitions/retention.ts'
-import type { DependencyResolver } from '../dependencies/dependency-resolver.ts'
+import type { DependencyResolver } from '../features/dependencies/dependency-resolver.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 

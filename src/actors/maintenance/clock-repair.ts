@@ -13,8 +13,8 @@ import {
 import { clockHorizon } from '../../backends/rules.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { nonce, type Random } from '../../core/random.ts'
-import { rewind } from '../../schedules/rewind.ts'
-import { readRecord, type Schedule, toRecord } from '../../schedules/schedule.ts'
+import { rewind } from '../../rules/schedules/rewind.ts'
+import { readRecord, type Schedule, toRecord } from '../../rules/schedules/schedule.ts'
 import type { ActorServices, BackendActor } from '../kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../kernel/job-reads.ts'
 

@@ -14,7 +14,7 @@ import type { LimitChange } from '../../backends/protocol/index.ts'
 import type { Failure } from '../../core/job.ts'
 import type { Interest } from '../../core/steps/awaited.ts'
 import type { TakeRequest } from '../../definitions/named-limit.ts'
-import type { MarkerMethod } from '../../steps/markers.ts'
+import type { MarkerMethod } from '../../rules/steps/markers.ts'
 
 /** The main thread's implementation of the `ctx` calls of a handler in a thread. */
 export interface ThreadServices {

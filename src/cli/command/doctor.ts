@@ -3,8 +3,8 @@
  * check is `wrong`. A `note` is informational.
  */
 import { createRequire } from 'node:module'
-import { ADVICE } from '../../findings/finding.ts'
 import { connect, isHoldfastError } from '../../index.ts'
+import { ADVICE } from '../../observe/findings/finding.ts'
 import { MODULE_URL } from '../../worker-file.ts'
 import { type Command, storeUrl } from '../command.ts'
 import { type Check, isUnfinished, note, ok, wrong } from '../doctor/check.ts'

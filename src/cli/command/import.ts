@@ -1,7 +1,8 @@
 /** `holdfast import bullmq` copies or moves the jobs and repeatable jobs of BullMQ queues into the store. */
-import type { ImportResult } from '../../importer/import-bullmq.ts'
+
 import type { Holdfast } from '../../index.ts'
 import { type Command, type CommandContext, openStore, withStore } from '../command.ts'
+import type { ImportResult } from '../importer/import-bullmq.ts'
 import { listFlag, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
 import type { Output } from '../output/output.ts'
 import { hasPassword, showNumber } from '../output/text.ts'
@@ -35,7 +36,7 @@ export const importCommand: Command = {
     if (jobIdAs !== null && jobIdAs !== 'idempotencyKey' && jobIdAs !== 'unique')
       throw new UsageError(`--job-id-as: expected idempotencyKey or unique; got ${JSON.stringify(jobIdAs)}`)
     const isDryRun = flags['dry-run'] === true
-    const { importBullmq } = await import('../../importer/import-bullmq.ts')
+    const { importBullmq } = await import('../importer/import-bullmq.ts')
     const result = await importBullmq({
       from: from.trim(),
       folder: process.cwd(),

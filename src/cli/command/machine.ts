@@ -126,7 +126,7 @@ export const machineCommand: Command = {
 }
 
 async function exportModule(path: string, name: string | undefined, format: MachineFormat): Promise<string> {
-  const { EXPORTERS, machinesOf } = await import('../../xstate/export/formats.ts')
+  const { EXPORTERS, machinesOf } = await import('../../integrations/xstate/export/formats.ts')
   const machines = machinesOf(await loadModule(path))
   if (machines.size === 0) throw invalidModule(path, 'expected an export from createMachine() or defineMachine()')
   const [machine, ...others] = name === undefined ? machines.values() : [machines.get(name)]

@@ -1,8 +1,8 @@
 /** `holdfast move` moves a namespace to another store, or reopens a store that a move has closed. */
 
-import type { MoveProgress, MoveResult } from '../../move/move.ts'
 import { type Command, type CommandContext, type ExitCode, requireExistingFile, storeUrl } from '../command.ts'
 import { defined, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
+import type { MoveProgress, MoveResult } from '../move/move.ts'
 import type { Output } from '../output/output.ts'
 import { hasPassword, showBytes, showNumber } from '../output/text.ts'
 import { withSignals } from '../signals.ts'
@@ -68,7 +68,7 @@ function interrupted({ bar, warn }: CommandContext): ExitCode {
 
 async function move(context: CommandContext, to: string): Promise<undefined> {
   const { flags, bar, output } = context
-  const { moveStore } = await import('../../move/move.ts')
+  const { moveStore } = await import('../move/move.ts')
   const result = await moveStore({
     ...sourceOptions(context),
     to,
@@ -110,7 +110,7 @@ function showResult(output: Output, result: MoveResult): void {
 }
 
 async function reopen(context: CommandContext, to: string | null): Promise<undefined> {
-  const { reopenStore } = await import('../../move/reopen.ts')
+  const { reopenStore } = await import('../move/reopen.ts')
   const result = await reopenStore({ ...sourceOptions(context), to, isForced: context.flags.force === true })
   const { outcome, store, openTarget } = result
   if (openTarget !== null) context.warn(`${openTarget} may still be open; make sure that no process uses it`)

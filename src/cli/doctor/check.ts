@@ -1,6 +1,6 @@
 /** The result of one `doctor` check, with advice on how to fix a problem. */
 
-import { ADVICE } from '../../findings/finding.ts'
+import { ADVICE } from '../../observe/findings/finding.ts'
 import { describeError } from '../failure.ts'
 
 export interface Check {

@@ -3,12 +3,12 @@
 import { entityAdmin } from '../../client/entities/entity-admin.ts'
 import { findStalledJobs, readLastHour, type Workers } from '../../client/full-health.ts'
 import { queueRows } from '../../dashboard/server/queues/queue-rows.ts'
-import { readBlockedJobs } from '../../findings/blocked-jobs.ts'
-import { DeadLetterTally } from '../../findings/dead-letters.ts'
-import { failedMachines } from '../../findings/failed-machines.ts'
-import { notChecked } from '../../findings/finding.ts'
-import { workloadFindings } from '../../findings/workload.ts'
 import type { Finding, Holdfast } from '../../index.ts'
+import { readBlockedJobs } from '../../observe/findings/blocked-jobs.ts'
+import { DeadLetterTally } from '../../observe/findings/dead-letters.ts'
+import { failedMachines } from '../../observe/findings/failed-machines.ts'
+import { notChecked } from '../../observe/findings/finding.ts'
+import { workloadFindings } from '../../observe/findings/workload.ts'
 import { type Check, note, wrong } from './check.ts'
 
 const NEWEST_DEAD_LETTERS = { state: 'dlq', limit: 500, within: 1_000 } as const

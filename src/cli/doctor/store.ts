@@ -144,7 +144,7 @@ function checkDetails({
 
 /** Enqueues a delayed job that no worker can claim, then cancels it. With `keepCancelled: 0`, that removes it. */
 async function checkWritable(store: Holdfast): Promise<Check> {
-  const closure = await (await import('../../move/mark.ts')).readClosure(store)
+  const closure = await (await import('../move/mark.ts')).readClosure(store)
   if (closure !== null) return wrong('writable', `the store ${closure.reason}`, closure.advice)
   const probe = await store.enqueue('holdfast.doctor', null, { queue: PROBE_QUEUE, delay: '1d' })
   await store.cancel(probe.id)

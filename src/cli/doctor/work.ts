@@ -3,9 +3,16 @@
  */
 
 import type { Workers } from '../../client/full-health.ts'
-import { describeLoading, GRACE_MS, isOverdue, LOADING_ADVICE, serves, workersServing } from '../../findings/rules.ts'
-import { expiredLeaseLevel } from '../../findings/store.ts'
 import { type Holdfast, type QueueStats, type ScheduleInfo, VERSION } from '../../index.ts'
+import {
+  describeLoading,
+  GRACE_MS,
+  isOverdue,
+  LOADING_ADVICE,
+  serves,
+  workersServing,
+} from '../../observe/findings/rules.ts'
+import { expiredLeaseLevel } from '../../observe/findings/store.ts'
 import { showNumber, showSpan } from '../output/text.ts'
 import { type Check, note, ok, runCheck, wrong } from './check.ts'
 

@@ -4,8 +4,8 @@
  */
 import type { RequestListener, ServerResponse } from 'node:http'
 import type { Holdfast } from '../../index.ts'
-import { type InspectJobsOptions, inspectJobs } from '../../xstate/jobs/inspect-jobs.ts'
-import { toStatelyMessage } from '../../xstate/jobs/stately-message.ts'
+import { type InspectJobsOptions, inspectJobs } from '../../integrations/xstate/jobs/inspect-jobs.ts'
+import { toStatelyMessage } from '../../integrations/xstate/jobs/stately-message.ts'
 import { matchesKey } from '../command/dashboard.ts'
 import { pageOf, pagePolicy } from './page.ts'
 

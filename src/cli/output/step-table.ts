@@ -1,6 +1,6 @@
 /** Prints the steps of a job as a waterfall chart, followed by its running steps and open waits. */
 import type { Holdfast, JobDetail, StepRecord, StepStanding } from '../../index.ts'
-import { isWait, type StepBar, stepStatusLabel, stepWaterfall, withRuns } from '../../steps/waterfall.ts'
+import { isWait, type StepBar, stepStatusLabel, stepWaterfall, withRuns } from '../../rules/steps/waterfall.ts'
 import { jsonOrSize } from './large-value.ts'
 import type { Cell, Output, Style } from './output.ts'
 import { shorten, showNumber, showSpan } from './text.ts'

@@ -13,7 +13,7 @@ import type {
   StoredJob,
 } from '../../backends/protocol/index.ts'
 import type { Failure, JobDefinition, Payload } from '../../core/job.ts'
-import { mapScheduleInput } from '../../schedules/schedule.ts'
+import { mapScheduleInput } from '../../rules/schedules/schedule.ts'
 import { withoutErrorReasons } from './pause-reasons.ts'
 import {
   decodeFailure,

@@ -7,7 +7,7 @@ import type { NewLogLine } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import type { Failure, Payload } from '../../core/job.ts'
 import type { LogLine } from '../../definitions/job-requests.ts'
-import { headOf, headText } from '../../steps/checkpoint.ts'
+import { headOf, headText } from '../../rules/steps/checkpoint.ts'
 
 export interface Transform {
   (payload: Payload): Payload

@@ -3,7 +3,7 @@ import type { Backend } from '../../backends/backend.ts'
 import type { Reply, ScheduleQuery, StoredField, StoredSchedule } from '../../backends/protocol/index.ts'
 import type { Payload } from '../../core/job.ts'
 import { nonce } from '../../core/random.ts'
-import { mapScheduleInput } from '../../schedules/schedule.ts'
+import { mapScheduleInput } from '../../rules/schedules/schedule.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { ValueSwaps } from './value-swaps.ts'
 

@@ -3,7 +3,7 @@
  * finishing.
  */
 
-import type { DependencyResolver } from '../../actors/dependencies/dependency-resolver.ts'
+import type { DependencyResolver } from '../../actors/features/dependencies/dependency-resolver.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { Dependency, ParentStatus } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { LIMITS, parseText } from '../../core/options/config.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { EntityRecord } from '../../dashboard/entity-api.ts'
-import { findVisit, meetsCondition, type StateFilter, type VisitCondition } from '../../entities/state-visits.ts'
+import { findVisit, meetsCondition, type StateFilter, type VisitCondition } from '../../rules/entities/state-visits.ts'
 
 interface BulkEvent extends Pick<VisitCondition, 'token' | 'version'> {
   readonly filter: StateFilter

@@ -17,10 +17,10 @@ import { type Duration, parseDuration } from '../../core/time/duration.ts'
 import { type Instant, type LibraryInstant, parseInstant } from '../../core/time/instant.ts'
 import type { EntityRecord, RecordPage, RecordQuery } from '../../dashboard/entity-api.ts'
 import { type AnyEntity, requireEntity } from '../../definitions/entity.ts'
-import { parseHeader } from '../../entities/header.ts'
-import { type InstanceFilter, instanceFilter } from '../../entities/instance-filter.ts'
-import { allStates, type ChartSource } from '../../entities/machine-chart.ts'
-import { type StateFilter, stateMatcher, summaryOf } from '../../entities/state-visits.ts'
+import { parseHeader } from '../../rules/entities/header.ts'
+import { type InstanceFilter, instanceFilter } from '../../rules/entities/instance-filter.ts'
+import { allStates, type ChartSource } from '../../rules/entities/machine-chart.ts'
+import { type StateFilter, stateMatcher, summaryOf } from '../../rules/entities/state-visits.ts'
 
 /** Options of `hf.entities()`. */
 export interface EntityListOptions {

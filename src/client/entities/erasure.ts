@@ -4,8 +4,8 @@
  * job is removed only after the jobs that were found through it. The next attempt therefore continues after a crash.
  */
 
-import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
-import type { ErasingAttempt } from '../../actors/entities/entity-service.ts'
+import type { FiredTrigger } from '../../actors/features/dependencies/triggers.ts'
+import type { ErasingAttempt } from '../../actors/features/entities/entity-service.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { readSteps } from '../../actors/kernel/store-reads.ts'
 import { decodeValue } from '../../backends/codec.ts'
@@ -19,9 +19,9 @@ import { type FailureHooks, type HookSettings, originOf } from '../../core/origi
 import { needsRecord } from '../../core/trigger.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { HookInput } from '../../definitions/failure-hooks.ts'
-import { ERASE_MESSAGE } from '../../entities/header.ts'
-import { headOf } from '../../steps/checkpoint.ts'
-import { type Group, storedCalls, subJobIds } from '../../steps/sub-jobs.ts'
+import { ERASE_MESSAGE } from '../../rules/entities/header.ts'
+import { headOf } from '../../rules/steps/checkpoint.ts'
+import { type Group, storedCalls, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { eachJob, eachWithTriggers } from '../dependencies/relatives.ts'
 import { listPages, UNFINISHED_STATES } from '../jobs/list-pages.ts'

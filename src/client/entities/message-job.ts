@@ -7,8 +7,8 @@ import { LIMITS, parseFlag, parseText, refuseUnknown } from '../../core/options/
 import type { Unset } from '../../core/options/unset.ts'
 import { type AnyEntity, addressed, messageJob } from '../../definitions/entity.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
-import type { OutgoingMessage } from '../../entities/exchange.ts'
-import { CHANGE_TIMER, DELETE_MESSAGE, ERASE_MESSAGE } from '../../entities/header.ts'
+import type { OutgoingMessage } from '../../rules/entities/exchange.ts'
+import { CHANGE_TIMER, DELETE_MESSAGE, ERASE_MESSAGE } from '../../rules/entities/header.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, prepareJob } from '../jobs/enqueue.ts'
 
 const FIXED_DESTINATION = 'the entity decides where its messages go'

@@ -3,7 +3,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { EntityAddress } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
-import { sequenceOf } from '../../entities/header.ts'
+import { sequenceOf } from '../../rules/entities/header.ts'
 
 /** Returns the ids in order, starting with the head. */
 export async function readSequence(

@@ -2,7 +2,7 @@
  * Serves `ref.watch()`. The workers of the same client report each state that they store. Other states are polled: all
  * watches share their polls, and a finished job in the queue prompts the next one.
  */
-import type { RecordListener, WriteObserver, WrittenEntity } from '../../actors/entities/entity-service.ts'
+import type { RecordListener, WriteObserver, WrittenEntity } from '../../actors/features/entities/entity-service.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { isSamePayload } from '../../backends/codec.ts'
 import type { EntityAddress, EntityQuery } from '../../backends/protocol/index.ts'
@@ -11,8 +11,8 @@ import type { JobId, Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
-import { parseHeader } from '../../entities/header.ts'
-import { loadState, NO_STATE } from '../../entities/state.ts'
+import { parseHeader } from '../../rules/entities/header.ts'
+import { loadState, NO_STATE } from '../../rules/entities/state.ts'
 import { type DueJobs, JobPoller, type PollContext, type PollLimits, type Subscriber } from '../results/job-poller.ts'
 
 /** A watch that is this many states behind drops the oldest one. */

@@ -2,7 +2,7 @@
  * Sends an entity the failure of a task whose job was dead-lettered, cancelled or removed, or whose result message was
  * cancelled or removed. A repeated failure is harmless, because the entity handles only one result per task.
  */
-import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { lacksCodecFor } from '../../actors/kernel/blobs.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
@@ -14,8 +14,8 @@ import { withOrigin } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { addressed } from '../../definitions/entity.ts'
 import { defineJob } from '../../definitions/job-definition.ts'
-import { parseHeader } from '../../entities/header.ts'
-import { parseTaskTrigger, type TaskAddress } from '../../entities/task.ts'
+import { parseHeader } from '../../rules/entities/header.ts'
+import { parseTaskTrigger, type TaskAddress } from '../../rules/entities/task.ts'
 import { envelopeOf } from '../codec/stored-errors.ts'
 import { type HookJobContext, toHookFailure } from '../hooks/hook-job.ts'
 import { prepareJob } from '../jobs/enqueue.ts'

@@ -4,9 +4,9 @@
  * dies. It is then cancelled with `keep` as its retention.
  */
 
-import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { EventService, Subscription } from '../../actors/attempt/steps/event-service.ts'
+import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import type { EventService, Subscription } from '../../actors/steps/event-service.ts'
 import { sizeOf } from '../../backends/codec.ts'
 import type { Dependency, NewSignal, StoredJob } from '../../backends/protocol/index.ts'
 import { SMALL_WRITE_BYTES } from '../../backends/protocol/index.ts'

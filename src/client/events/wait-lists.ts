@@ -3,10 +3,11 @@
  * of its triggers. A store cannot delete a single trigger, so a list is removed as a whole. That fires its triggers,
  * and the subscriptions that are still needed move to a new list.
  */
+
+import type { Subscription } from '../../actors/attempt/steps/event-service.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { childrenAfter, readStates } from '../../actors/kernel/store-reads.ts'
-import type { Subscription } from '../../actors/steps/event-service.ts'
 import { CHILDREN_MAX, type EnqueueResult } from '../../backends/protocol/index.ts'
 import { EVENTS_QUEUE } from '../../core/event-names.ts'
 import type { JobId } from '../../core/job.ts'

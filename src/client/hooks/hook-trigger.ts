@@ -8,7 +8,7 @@
  * 4. Unpin the finished job, so that retention applies to it.
  */
 
-import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { readInParts } from '../../actors/kernel/job-reads.ts'

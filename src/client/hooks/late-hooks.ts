@@ -7,7 +7,7 @@
  */
 
 import { crashLimit } from '../../actors/attempt/definition-defaults.ts'
-import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import type { ActorServices } from '../../actors/kernel/backend-actor.ts'
 import { batchedWrites } from '../../actors/kernel/merger.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'

@@ -5,7 +5,7 @@
  * a rejection.
  */
 
-import type { DependencyResolver } from '../../actors/dependencies/dependency-resolver.ts'
+import type { DependencyResolver } from '../../actors/features/dependencies/dependency-resolver.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { type SpanSwitch, traced } from '../../actors/kernel/spans.ts'
 import type { EnqueueResult } from '../../backends/protocol/index.ts'

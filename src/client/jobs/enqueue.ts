@@ -38,8 +38,8 @@ import { type Middleware, runEnqueueHooks, withHook } from '../../definitions/mi
 import { parseRetryPolicy } from '../../definitions/retry-policy.ts'
 import { conflictsWithSequence, resolveSequence } from '../../definitions/sequence.ts'
 import { conflictsWithTopic, parseTopicKey } from '../../definitions/topic.ts'
-import { ERASE_MESSAGE } from '../../entities/header.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
+import { ERASE_MESSAGE } from '../../rules/entities/header.ts'
 import type { Engine } from '../../worker/engine.ts'
 
 export interface DefinitionContext {

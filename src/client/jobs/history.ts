@@ -6,7 +6,7 @@ import type { Unset } from '../../core/options/unset.ts'
 import { outcomeIn, quantileIn, type SeriesNumbers, type SeriesSpan } from '../../core/series.ts'
 import { type Instant, type LibraryInstant, parseInstant } from '../../core/time/instant.ts'
 import { OPERATIONS_QUEUE } from '../../dashboard/server/jobs/job-access.ts'
-import { failedCount, type PointFilter, sumBuckets } from '../../findings/series-totals.ts'
+import { failedCount, type PointFilter, sumBuckets } from '../../observe/findings/series-totals.ts'
 import type { Engine } from '../../worker/engine.ts'
 
 /** The options of `history()`. */

@@ -4,7 +4,7 @@ import { decodeForDisplay } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobDetail, JobRecord } from '../../core/job.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
-import { waitsOf } from '../../explain/job-waits.ts'
+import { waitsOf } from '../../observe/explain/job-waits.ts'
 
 export function toRecord(job: StoredJob): JobRecord {
   const { payload: _payload, output: _output, awaits: _awaits, progress, ...withoutValues } = job

@@ -1,6 +1,6 @@
 /** Deletes jobs and all their data before retention would: one job by id, or the jobs of a queue by state and age. */
 
-import type { FiredTrigger } from '../../actors/dependencies/triggers.ts'
+import type { FiredTrigger } from '../../actors/features/dependencies/triggers.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import type { RemoveOutcome, WithFinishedParents } from '../../backends/protocol/index.ts'

@@ -1,6 +1,6 @@
 /** The client's calls for named limits. */
 
-import { JointTake, waiterFor } from '../../actors/kernel/joint-take.ts'
+import { JointTake, waiterFor } from '../../actors/attempt/limits/joint-take.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
 import type { LimitWaiter } from '../../backends/protocol/index.ts'
 import { orderOf } from '../../backends/shared/limit-record.ts'
@@ -18,7 +18,7 @@ import {
   type TakeOptions,
   type TakePart,
 } from '../../definitions/named-limit.ts'
-import { type LimitUsage, readLimitUsage } from '../../explain/limit-status.ts'
+import { type LimitUsage, readLimitUsage } from '../../observe/explain/limit-status.ts'
 import type { Engine } from '../../worker/engine.ts'
 
 const TAKE_OPTIONS = new Set(['cost', 'key', 'timeout', 'signal'])

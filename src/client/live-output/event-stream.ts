@@ -1,7 +1,13 @@
 /** Serves the live output of a job as Server-Sent Events. */
 import type { TimerHandle, Timers } from '../../core/clock.ts'
 import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
-import { COMMENT, EVENT_STREAM_HEADERS, KEEP_ALIVE_MS, NO_STORE, reconnectResponse } from '../../core/http.ts'
+import {
+  COMMENT,
+  EVENT_STREAM_HEADERS,
+  KEEP_ALIVE_MS,
+  NO_STORE,
+  reconnectResponse,
+} from '../../core/http/conventions.ts'
 import type { JobId } from '../../core/job.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
 import { toJson } from '../../core/values/json-value.ts'

@@ -1,9 +1,9 @@
 /** The client's methods for reading the values that handlers pass to `ctx.emit`. */
 
-import type { TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import { parseChunk } from '../../actors/attempt/live-output/chunk.ts'
+import { PIN_GRACE_MS } from '../../actors/attempt/live-output/output-pin.ts'
+import type { TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import { loadOutputPage } from '../../actors/kernel/blobs.ts'
-import { parseChunk } from '../../actors/live-output/chunk.ts'
-import { PIN_GRACE_MS } from '../../actors/live-output/output-pin.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { parseFlag, parseInteger, refuseUnknown } from '../../core/options/config.ts'
 import { isJobId } from '../jobs/job-id.ts'

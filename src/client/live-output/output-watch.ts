@@ -1,6 +1,7 @@
 /** The iterator that `hf.watch()` returns. It holds one chunk at a time, and decodes its own copy of each value. */
+
+import { decodeLine, type ParsedChunk } from '../../actors/attempt/live-output/chunk.ts'
 import { resultWaits } from '../../actors/attempt/result-waits.ts'
-import { decodeLine, type ParsedChunk } from '../../actors/live-output/chunk.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { parseFlag, refuseUnknown, show } from '../../core/options/config.ts'
 import { COMMIT_WAIT_MS, type Followed } from '../results/progress-feed.ts'

@@ -3,7 +3,7 @@
  * for a read. Viewers pull one chunk at a time, so a slow viewer needs no queue. If its next chunk has left the cache,
  * the chunk is read again.
  */
-import { type ParsedChunk, parseChunk } from '../../actors/live-output/chunk.ts'
+import { type ParsedChunk, parseChunk } from '../../actors/attempt/live-output/chunk.ts'
 import type { OutputPage } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { isTerminal, type JobId, type TerminalState } from '../../core/job.ts'

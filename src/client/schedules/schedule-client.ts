@@ -2,8 +2,8 @@
 
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { Argument, InputFor } from '../../definitions/job-types.ts'
-import type { ScheduleOptions } from '../../schedules/options.ts'
-import type { ScheduleInfo } from '../../schedules/schedule-info.ts'
+import type { ScheduleOptions } from '../../rules/schedules/options.ts'
+import type { ScheduleInfo } from '../../rules/schedules/schedule-info.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
 import type { Scheduled, ScheduleListOptions, ScheduleOperations } from './schedule-operations.ts'
 import type { ScheduleRequest, ScheduleSync, SyncedSchedules, SyncSchedulesOptions } from './schedule-sync.ts'

@@ -3,10 +3,10 @@
  * `progress` (its next tick and unfinished jobs). Workers fire the ticks.
  */
 
+import { fireDue } from '../../actors/features/schedules/firing.ts'
+import { readSchedule, type ScheduleWithRevision } from '../../actors/features/schedules/read-schedule.ts'
+import { searchUnfinished } from '../../actors/features/schedules/unfinished-runs.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import { fireDue } from '../../actors/schedules/firing.ts'
-import { readSchedule, type ScheduleWithRevision } from '../../actors/schedules/read-schedule.ts'
-import { searchUnfinished } from '../../actors/schedules/unfinished-runs.ts'
 import type { EnqueueResult } from '../../backends/protocol/index.ts'
 import { clockHorizon } from '../../backends/rules.ts'
 import { requireReadable, unwrapPayload } from '../../backends/value/envelope.ts'
@@ -20,12 +20,18 @@ import type { Codec } from '../../core/values/codec.ts'
 import type { UnlimitedCode } from '../../core/warning-codes.ts'
 import { usesOption } from '../../definitions/deduplication.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
-import { parseCron } from '../../schedules/cron.ts'
-import { cronText, cronWarning } from '../../schedules/cron-dialect.ts'
-import { progressAfterFiring } from '../../schedules/evaluate.ts'
-import { occurrenceOf } from '../../schedules/occurrence.ts'
-import { checkNames, jobOptionsOf, parseBehaviour, parseTiming, type ScheduleOptions } from '../../schedules/options.ts'
-import { rewind } from '../../schedules/rewind.ts'
+import { parseCron } from '../../rules/schedules/cron.ts'
+import { cronText, cronWarning } from '../../rules/schedules/cron-dialect.ts'
+import { progressAfterFiring } from '../../rules/schedules/evaluate.ts'
+import { occurrenceOf } from '../../rules/schedules/occurrence.ts'
+import {
+  checkNames,
+  jobOptionsOf,
+  parseBehaviour,
+  parseTiming,
+  type ScheduleOptions,
+} from '../../rules/schedules/options.ts'
+import { rewind } from '../../rules/schedules/rewind.ts'
 import {
   INITIAL_PROGRESS,
   isSamePart,
@@ -34,9 +40,9 @@ import {
   type Plan,
   type Schedule,
   toRecord,
-} from '../../schedules/schedule.ts'
-import { type ScheduleInfo, type ScheduleRange, toScheduleInfo } from '../../schedules/schedule-info.ts'
-import { type Timing, tickAfter } from '../../schedules/tick.ts'
+} from '../../rules/schedules/schedule.ts'
+import { type ScheduleInfo, type ScheduleRange, toScheduleInfo } from '../../rules/schedules/schedule-info.ts'
+import { type Timing, tickAfter } from '../../rules/schedules/tick.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { type DefinitionContext, ENQUEUE_OPTIONS, prepareJob, toTarget, validateJob } from '../jobs/enqueue.ts'
 import { accepted, requireAccepted } from '../jobs/enqueue-errors.ts'

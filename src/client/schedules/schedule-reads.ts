@@ -3,8 +3,8 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { ScheduleQuery, StoredSchedule } from '../../backends/protocol/index.ts'
 import { LIMITS, parseInteger, parseText } from '../../core/options/config.ts'
-import { readRecord, type Schedule } from '../../schedules/schedule.ts'
-import type { ScheduleRange } from '../../schedules/schedule-info.ts'
+import { readRecord, type Schedule } from '../../rules/schedules/schedule.ts'
+import type { ScheduleRange } from '../../rules/schedules/schedule-info.ts'
 
 const PAGE_SIZE = 500
 

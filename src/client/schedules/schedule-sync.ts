@@ -1,4 +1,4 @@
-/** Makes the schedules with a prefix match a list. `schedules/sync.ts` decides whose list applies. */
+/** Makes the schedules with a prefix match a list. `rules/schedules/sync.ts` decides whose list applies. */
 
 import { digestOf } from '../../actors/kernel/task-locks.ts'
 import type { TimerHandle } from '../../core/clock.ts'
@@ -8,9 +8,9 @@ import type { Unset } from '../../core/options/unset.ts'
 import { warnOfError } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
-import type { ScheduleOptions } from '../../schedules/options.ts'
-import { INITIAL_PROGRESS, type Plan } from '../../schedules/schedule.ts'
-import { claimSync, isOlder, SYNC_CHECK_MS, type SyncState } from '../../schedules/sync.ts'
+import type { ScheduleOptions } from '../../rules/schedules/options.ts'
+import { INITIAL_PROGRESS, type Plan } from '../../rules/schedules/schedule.ts'
+import { claimSync, isOlder, SYNC_CHECK_MS, type SyncState } from '../../rules/schedules/sync.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { type DefinitionContext, prepareJob, toTarget } from '../jobs/enqueue.ts'
 import { withEntryIndex } from '../jobs/enqueue-errors.ts'

@@ -7,9 +7,9 @@ import type { StoredJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { AfterHook } from '../../definitions/job-requests.ts'
-import { readHookStatus } from '../../explain/hook-status.ts'
-import { isCallbackName } from '../../steps/markers.ts'
-import type { InheritedSteps } from '../../steps/sub-job-progress.ts'
+import { readHookStatus } from '../../observe/explain/hook-status.ts'
+import { isCallbackName } from '../../rules/steps/markers.ts'
+import type { InheritedSteps } from '../../rules/steps/sub-job-progress.ts'
 import { readLatestReplay } from '../jobs/replay-links.ts'
 
 export interface AfterHookContext {

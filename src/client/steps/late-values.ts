@@ -3,8 +3,8 @@
  * the job has acted on the timeout, and so the timeout stays.
  */
 import type { StoredCheckpoint } from '../../backends/protocol/index.ts'
-import { headOf, headText, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
-import { isCallbackName } from '../../steps/markers.ts'
+import { headOf, headText, isReceipts, type StepHead } from '../../rules/steps/checkpoint.ts'
+import { isCallbackName } from '../../rules/steps/markers.ts'
 
 /** An unfinished `invoke` counts too, because its sub-jobs may have finished steps. */
 const isProgress = (head: StepHead): boolean => !isReceipts(head) && (head.outcome === 'done' || head.kind === 'invoke')

@@ -7,9 +7,9 @@ import { originOf } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { hasWarned, warnOnce } from '../../core/warnings.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
-import { headOf, isReceipts, type StepHead } from '../../steps/checkpoint.ts'
-import { isActionsMarker } from '../../steps/markers.ts'
-import { isWait } from '../../steps/waterfall.ts'
+import { headOf, isReceipts, type StepHead } from '../../rules/steps/checkpoint.ts'
+import { isActionsMarker } from '../../rules/steps/markers.ts'
+import { isWait } from '../../rules/steps/waterfall.ts'
 
 const LOGGED_NAMES_MAX = 10
 

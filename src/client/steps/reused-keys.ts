@@ -4,8 +4,8 @@
  */
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { Checkpoint, JobId } from '../../core/job.ts'
-import { headOf, headText, isReceipts, RECEIPTS_HEAD, type StepHead } from '../../steps/checkpoint.ts'
-import { COPIED_EPOCH } from '../../steps/waterfall.ts'
+import { headOf, headText, isReceipts, RECEIPTS_HEAD, type StepHead } from '../../rules/steps/checkpoint.ts'
+import { COPIED_EPOCH } from '../../rules/steps/waterfall.ts'
 
 /** A step that failed leaves no checkpoint, so any job that has started may have sent a key. */
 export const mayHaveUsedKeys = ({ leaseEpoch, replayOf }: StoredJob): boolean =>

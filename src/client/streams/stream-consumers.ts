@@ -5,9 +5,9 @@
  * the job delivers the event to the consumer again, without moving the group's offset.
  */
 
+import type { BatchFailure } from '../../actors/features/streams/batch-run.ts'
+import { Quarantine } from '../../actors/features/streams/quarantine.ts'
 import { closedError } from '../../actors/kernel/store-call.ts'
-import type { BatchFailure } from '../../actors/streams/batch-run.ts'
-import { Quarantine } from '../../actors/streams/quarantine.ts'
 import { FEED, type StoredEvent } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { isTerminal } from '../../core/job.ts'

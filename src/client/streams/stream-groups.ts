@@ -1,7 +1,8 @@
 /** Manual operations on consumer groups: reading, acknowledging, seeking and inspecting offsets. */
+
+import { readHolder } from '../../actors/features/streams/lease.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadEach } from '../../actors/kernel/blobs.ts'
-import { readHolder } from '../../actors/streams/lease.ts'
 import type {
   EventPage,
   GroupChange,

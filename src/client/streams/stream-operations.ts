@@ -1,7 +1,7 @@
 /** Client operations on streams: opening, listing, publishing, reading, pruning and deleting. */
 
+import { readHolder } from '../../actors/features/streams/lease.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readHolder } from '../../actors/streams/lease.ts'
 import { decodeForDisplay, decodeValue } from '../../backends/codec.ts'
 import { FEED, type Stream } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'

@@ -5,11 +5,11 @@
 
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
+import type { PreparedSubJobs, SubJobRequest } from '../../actors/attempt/steps/sub-job-service.ts'
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { traced } from '../../actors/kernel/spans.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
-import type { PreparedSubJobs, SubJobRequest } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { invalidArgument } from '../../core/errors.ts'
@@ -20,8 +20,8 @@ import { type InvokeSettings, UNAVAILABLE_OPTIONS, withInputIndex } from '../../
 import type { Warn } from '../../core/telemetry.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { conflictsWithSequence } from '../../definitions/sequence.ts'
-import { decodeProgress, restoreSubJob } from '../../steps/sub-job-progress.ts'
-import { groupTrigger, idsInInputOrder, type StoredCall, subJobId } from '../../steps/sub-jobs.ts'
+import { decodeProgress, restoreSubJob } from '../../rules/steps/sub-job-progress.ts'
+import { groupTrigger, idsInInputOrder, type StoredCall, subJobId } from '../../rules/steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 import { BatchSizeGuard } from '../jobs/bulk-limit.ts'
 import {

@@ -1,7 +1,8 @@
 /** Reads the outputs and failures of the sub-jobs of one `invoke` or `invokeMany` call, for its caller or a replay. */
+
+import type { CallOutcome } from '../../actors/attempt/steps/sub-job-service.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { shareOfReply } from '../../actors/kernel/job-reads.ts'
-import type { CallOutcome } from '../../actors/steps/sub-job-service.ts'
 import { decodeValue, encodeValue, sizeOf } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
@@ -10,7 +11,13 @@ import { type Failure, failureClass, type JobId, type Payload } from '../../core
 import type { InvokeMethod } from '../../core/steps/invoke-arguments.ts'
 import { expandProperties, propertiesOf } from '../../core/values/failure-properties.ts'
 import type { SubJobResult } from '../../definitions/sub-jobs.ts'
-import { type InheritedResult, idsInInputOrder, type StoredCall, subJobId, subJobIds } from '../../steps/sub-jobs.ts'
+import {
+  type InheritedResult,
+  idsInInputOrder,
+  type StoredCall,
+  subJobId,
+  subJobIds,
+} from '../../rules/steps/sub-jobs.ts'
 import { readableFailure } from '../codec/stored-errors.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 

@@ -7,7 +7,7 @@
  * and several processes together never start more jobs than the limit allows.
  */
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
-import { type Group, subJobId, subJobIds } from '../../steps/sub-jobs.ts'
+import { type Group, subJobId, subJobIds } from '../../rules/steps/sub-jobs.ts'
 
 export type States = ReadonlyMap<JobId, JobState | null>
 

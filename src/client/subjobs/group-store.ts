@@ -16,8 +16,8 @@ import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
-import { headOf } from '../../steps/checkpoint.ts'
-import { type Group, groupSignal, groupTrigger } from '../../steps/sub-jobs.ts'
+import { headOf } from '../../rules/steps/checkpoint.ts'
+import { type Group, groupSignal, groupTrigger } from '../../rules/steps/sub-jobs.ts'
 import type { States } from './group-scan.ts'
 
 export interface GroupStoreContext {

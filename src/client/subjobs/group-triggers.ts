@@ -7,13 +7,13 @@
  * replay of it may need the output, and a repeated enqueue must find the id.
  */
 
-import type { FiredTrigger, TriggerHandler } from '../../actors/dependencies/triggers.ts'
+import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import { LOCK_WAIT_MS } from '../../actors/kernel/lock-backoff.ts'
 import { isLockError } from '../../backends/backend.ts'
 import type { Dependency } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { groupBy } from '../../core/values/chunks.ts'
-import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
+import { type Group, parseGroupTrigger, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import { GroupScan, type States } from './group-scan.ts'
 import type { GroupStore } from './group-store.ts'
 import type { SubJobTree } from './sub-job-tree.ts'

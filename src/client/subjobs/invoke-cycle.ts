@@ -10,7 +10,7 @@ import { isTerminal, type JobId } from '../../core/job.ts'
 import { askCycleError } from '../../core/steps/ask.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
-import { parseGroupTrigger } from '../../steps/sub-jobs.ts'
+import { parseGroupTrigger } from '../../rules/steps/sub-jobs.ts'
 
 interface OrderedCall {
   readonly caller: JobId

@@ -13,7 +13,7 @@ import { sequenceId } from '../../core/call-order.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
-import { type Group, parseGroupTrigger, subJobIds } from '../../steps/sub-jobs.ts'
+import { type Group, parseGroupTrigger, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import { eachWithTriggers } from '../dependencies/relatives.ts'
 
 interface Deadlock {

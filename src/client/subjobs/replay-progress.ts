@@ -9,8 +9,13 @@ import { isTerminal, type JobId, type Payload } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { checkpointBytesMax } from '../../core/values/value-limits.ts'
-import { decodeProgress, type InheritedSteps, type SavedSubJob, saveSubJob } from '../../steps/sub-job-progress.ts'
-import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../steps/sub-jobs.ts'
+import {
+  decodeProgress,
+  type InheritedSteps,
+  type SavedSubJob,
+  saveSubJob,
+} from '../../rules/steps/sub-job-progress.ts'
+import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
 import { type AfterHookContext, applyAfterHook } from '../steps/after-hook.ts'
 import { mayHaveUsedKeys } from '../steps/reused-keys.ts'

@@ -9,8 +9,8 @@ import { isHoldfastError } from '../../core/errors.ts'
 import type { Checkpoint, JobDefinition, JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
-import { headOf } from '../../steps/checkpoint.ts'
-import { storedCalls, subJobIds } from '../../steps/sub-jobs.ts'
+import { headOf } from '../../rules/steps/checkpoint.ts'
+import { storedCalls, subJobIds } from '../../rules/steps/sub-jobs.ts'
 
 interface Context {
   readonly backend: BackendActor

@@ -1,8 +1,9 @@
 /** Assembles the parts of a client that run sub-jobs: the service for its handlers, and the handlers of the triggers. */
-import type { TriggerHandlers } from '../../actors/dependencies/triggers.ts'
-import type { SubJobService } from '../../actors/steps/sub-job-service.ts'
+
+import type { SubJobService } from '../../actors/attempt/steps/sub-job-service.ts'
+import type { TriggerHandlers } from '../../actors/features/dependencies/triggers.ts'
 import type { JobId } from '../../core/job.ts'
-import { type Group, subJobIds } from '../../steps/sub-jobs.ts'
+import { type Group, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import { GroupEnqueue, type GroupEnqueueContext } from './group-enqueue.ts'
 import { readOutcome } from './group-results.ts'
 import { GroupStore, type GroupStoreContext } from './group-store.ts'

@@ -8,7 +8,7 @@ import { HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, warnOfHookOverlap } from '../../cor
 import { isTerminal, type JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { type TriggerKind, triggerId } from '../../core/trigger.ts'
-import { type Group, parseGroupTrigger, subJobId, subJobIds } from '../../steps/sub-jobs.ts'
+import { type Group, parseGroupTrigger, subJobId, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import { eachWithTriggers } from '../dependencies/relatives.ts'
 import type { GroupStore } from './group-store.ts'
 

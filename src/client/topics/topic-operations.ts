@@ -2,8 +2,9 @@
  * Client operations on topics: registering, validating jobs, listing, repartitioning and unblocking a partition. The
  * head of a partition is its oldest unfinished job, and the other jobs wait for it.
  */
+
+import { countOf, membersOf } from '../../actors/features/topics/partition-assignment.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { countOf, membersOf } from '../../actors/topics/partition-assignment.ts'
 import type { PartitionBacklog, Topic, TopicChange } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'

@@ -1,4 +1,4 @@
-/** The header that names the key of an encrypted value. `encryption/encryption.ts` describes the whole format. */
+/** The header that names the key of an encrypted value. `integrations/encryption/` describes the whole format. */
 
 const VERSION = 1
 export const NONCE_BYTES = 12

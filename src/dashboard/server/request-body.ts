@@ -1,10 +1,10 @@
 /** Reads the JSON body of a write. Rejects it if parsing would change a value or could exhaust the heap. */
 import { type ErrorCode, HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { BODY_FORM_HEADER } from '../../core/http.ts'
+import { BODY_FORM_HEADER } from '../../core/http/conventions.ts'
+import { Refusal } from '../../core/http/refusal.ts'
+import { type RequestBody, withBody } from '../../core/http/request-body.ts'
 import { DUPLICATE_KEY, describeChange, isExactNumber } from '../../core/values/json-text.ts'
 import { decodeUnicode } from '../../core/values/unicode-text.ts'
-import { Refusal } from '../../http/refusal.ts'
-import { type RequestBody, withBody } from '../../http/request-body.ts'
 
 type Body = Readonly<Record<string, unknown>>
 

@@ -1,5 +1,5 @@
 /** Turns the transitions of a chart into labelled edges, and ranks sibling states so that most edges point down. */
-import { allStates, type ChartState, type ChartTransition } from '../../entities/machine-chart.ts'
+import { allStates, type ChartState, type ChartTransition } from '../../rules/entities/machine-chart.ts'
 
 export interface Edge {
   readonly key: string

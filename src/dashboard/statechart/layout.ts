@@ -2,7 +2,7 @@
  * Lays out a statechart from the innermost states outwards. An edge that crosses levels is split into one segment per
  * state. Dagre is not used, because it can neither end an edge at a nested box nor keep other edges out of one.
  */
-import { type ChartState, type ChartTransition, isSendable } from '../../entities/machine-chart.ts'
+import { type ChartState, type ChartTransition, isSendable } from '../../rules/entities/machine-chart.ts'
 import { type Edge, edgeKey, edgesOf, eventLabel, rankStates } from './edges.ts'
 import { layOutRows, type Node, PORT_GAP, type Point, type Port, type Rect, type Segment, type Size } from './rows.ts'
 

@@ -19,7 +19,7 @@ async function bundleWorker(folder: string): Promise<string> {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    alias: { holdfast: urlOf('src/index.js'), 'holdfast/ai': urlOf('src/ai/ai.js') },
+    alias: { holdfast: urlOf('src/index.js'), 'holdfast/ai': urlOf('src/integrations/ai/ai.js') },
     external: ['file:*'],
     banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url)" },
   })

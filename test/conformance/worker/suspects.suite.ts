@@ -2,7 +2,7 @@
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Ack } from '#dist/src/backends/protocol/index.js'
-import { INTERRUPTIONS_MAX } from '#dist/src/steps/interruptions.js'
+import { INTERRUPTIONS_MAX } from '#dist/src/rules/steps/interruptions.js'
 import { gate } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
 import { claimOne, release, retryIn, sendAck } from '../../support/protocol.ts'

@@ -1,8 +1,8 @@
 /** Cron expressions written for other schedulers. */
 import { Cron } from 'croner'
 import { describe, expect, it } from 'vitest'
-import { cronAfter, parseCron } from '#dist/src/schedules/cron.js'
-import { cronWarning } from '#dist/src/schedules/cron-dialect.js'
+import { cronAfter, parseCron } from '#dist/src/rules/schedules/cron.js'
+import { cronWarning } from '#dist/src/rules/schedules/cron-dialect.js'
 
 /** The first three ticks after Monday, 1 March 2027, 00:00 UTC, as `MM-DD hh:mm`. */
 function firstTicks(expression: string): string {

@@ -1,6 +1,6 @@
 /** On 28 March 2026, clocks in Nuuk go from 23:00 to midnight, at 01:00 UTC on the next day. */
 import { expect, test } from 'vitest'
-import { cronAfter, cronBefore } from '#dist/src/schedules/cron.js'
+import { cronAfter, cronBefore } from '#dist/src/rules/schedules/cron.js'
 
 test.each([
   ['30 23 * * *', 'America/Nuuk', ['03-28T01:30', '03-29T01:00', '03-30T00:30']],

@@ -1,10 +1,10 @@
 /** Evaluating a schedule handles each tick exactly once, regardless of when it is evaluated. */
 
 import { describe, expect, it } from 'vitest'
-import { CATCH_UP_MAX, evaluate, progressAfterFiring } from '#dist/src/schedules/evaluate.js'
-import { occurrenceOf } from '#dist/src/schedules/occurrence.js'
-import { INITIAL_PROGRESS, type Plan, type Progress } from '#dist/src/schedules/schedule.js'
-import { countTicks, tickAfter } from '#dist/src/schedules/tick.js'
+import { CATCH_UP_MAX, evaluate, progressAfterFiring } from '#dist/src/rules/schedules/evaluate.js'
+import { occurrenceOf } from '#dist/src/rules/schedules/occurrence.js'
+import { INITIAL_PROGRESS, type Plan, type Progress } from '#dist/src/rules/schedules/schedule.js'
+import { countTicks, tickAfter } from '#dist/src/rules/schedules/tick.js'
 import { fc } from '../../support/fast-check.ts'
 import { definition } from '../../support/protocol.ts'
 

@@ -1,7 +1,7 @@
 /** Tests tick times: time zones, daylight saving changes, month lengths, and expressions that never match. */
 import { describe, expect, it } from 'vitest'
-import { parseCron, parseTimeZone } from '#dist/src/schedules/cron.js'
-import { countTicks, type Timing, tickAfter, tickUntil } from '#dist/src/schedules/tick.js'
+import { parseCron, parseTimeZone } from '#dist/src/rules/schedules/cron.js'
+import { countTicks, type Timing, tickAfter, tickUntil } from '#dist/src/rules/schedules/tick.js'
 import { CLOCK_CHANGES } from '../../../scripts/clock-changes.mjs'
 
 const cronOf = (cron: string, timeZone = 'UTC'): Timing => ({

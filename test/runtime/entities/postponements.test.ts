@@ -1,6 +1,6 @@
 /** Tests when a worker leaves the messages of an entity to another worker. */
 import { expect, it } from 'vitest'
-import { Postponements } from '#dist/src/actors/entities/postponements.js'
+import { Postponements } from '#dist/src/actors/features/entities/postponements.js'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
 
 const message = (id: number) => ({ id: `${id}`, queue: 'q', type: 'cart', resumed: true }) as ClaimedJob

@@ -12,7 +12,7 @@ import {
 } from 'holdfast'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
-import { rehearse } from '#dist/src/testing/rehearse.js'
+import { rehearse } from '#dist/src/integrations/testing/rehearse.js'
 import { silent } from '../../support/silent.ts'
 
 const task = defineJob<unknown>('task', { retry: retry.none() })

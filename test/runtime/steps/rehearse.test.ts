@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { defineJob, handle, type JobContext, retry } from 'holdfast'
 import { expect, test } from 'vitest'
-import { rehearse } from '#dist/src/testing/rehearse.js'
+import { rehearse } from '#dist/src/integrations/testing/rehearse.js'
 
 const task = defineJob<unknown>('task', { retry: retry.fixed(3, '1h') })
 const CRASH = { crash: 'everywhere' } as const

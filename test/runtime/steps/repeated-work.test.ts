@@ -1,8 +1,8 @@
 /** Tests the warnings about steps that repeat their work although nothing throws. */
 import { defineJob, handle, type JobContext, PermanentError } from 'holdfast'
 import { expect, test } from 'vitest'
-import { Checkpoints } from '#dist/src/actors/steps/checkpoints.js'
-import { StepReceipts } from '#dist/src/actors/steps/step-receipts.js'
+import { Checkpoints } from '#dist/src/actors/attempt/steps/checkpoints.js'
+import { StepReceipts } from '#dist/src/actors/attempt/steps/step-receipts.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const task = defineJob<null>('task')

@@ -2,7 +2,7 @@
 import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest'
 import { delay } from '#dist/src/core/clock.js'
-import { rehearse } from '#dist/src/testing/rehearse.js'
+import { rehearse } from '#dist/src/integrations/testing/rehearse.js'
 import { eventually } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'

@@ -4,7 +4,7 @@ import { importBuilt } from './built.mjs'
 import { args, openRaw, say } from './store.mjs'
 
 const [{ connectWith }, { systemClock, systemTimers }, { systemRandom }, { dashboard }] = await Promise.all(
-  ['client/client', 'core/clock', 'core/random', 'adapters/node'].map(importBuilt),
+  ['client/client', 'core/clock', 'core/random', 'integrations/adapters/node'].map(importBuilt),
 )
 let left = Number(args[0])
 const backend = await openRaw()

@@ -6,9 +6,15 @@ import { isDeepStrictEqual } from 'node:util'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { fromPromise } from 'xstate'
 import { retry, Snooze } from '#dist/src/index.js'
-import { ActorTree } from '#dist/src/xstate/actor-tree.js'
-import { type DurableActor, defineMachine, durableActor, handleMachine, jobContext } from '#dist/src/xstate/index.js'
-import { MachineTimers } from '#dist/src/xstate/timers.js'
+import { ActorTree } from '#dist/src/integrations/xstate/actor-tree.js'
+import {
+  type DurableActor,
+  defineMachine,
+  durableActor,
+  handleMachine,
+  jobContext,
+} from '#dist/src/integrations/xstate/index.js'
+import { MachineTimers } from '#dist/src/integrations/xstate/timers.js'
 import { expectReached } from '../../support/minimums.ts'
 import { seeds } from '../../support/seeds.ts'
 import { TEST_TIMEOUT_MS } from '../../support/wait.ts'

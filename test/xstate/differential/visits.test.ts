@@ -1,9 +1,9 @@
 /** Compares the states whose time restarts with the entry actions that XState runs, on generated machines. */
 import { expect, test, vi } from 'vitest'
 import { type AnyMachineSnapshot, createActor, fromPromise, SimulatedClock } from 'xstate'
-import { activeNodesOf, selectedTransitionsOf } from '#dist/src/xstate/internals.js'
-import { statesOf } from '#dist/src/xstate/structure.js'
-import { VisitTracker } from '#dist/src/xstate/visit-tracker.js'
+import { activeNodesOf, selectedTransitionsOf } from '#dist/src/integrations/xstate/internals.js'
+import { statesOf } from '#dist/src/integrations/xstate/structure.js'
+import { VisitTracker } from '#dist/src/integrations/xstate/visit-tracker.js'
 import { EVENTS, generateMachine } from './generator.ts'
 
 const idsOf = (snapshot: AnyMachineSnapshot): string[] =>

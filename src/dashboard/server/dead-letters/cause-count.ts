@@ -1,7 +1,7 @@
 /** Counts dead letters by cause. Memory use is bounded, however many distinct errors there are. */
 import type { Failure, JobId, JobRecord } from '../../../core/job.ts'
 import { replayedField, sumReplayed } from '../../../core/replayed.ts'
-import { DeadLetterTally } from '../../../findings/dead-letters.ts'
+import { DeadLetterTally } from '../../../observe/findings/dead-letters.ts'
 import { type Cause, causeOfJob } from '../../causes.ts'
 import type { CauseInfo } from '../../job-api.ts'
 import { predecessorId } from './predecessors.ts'

@@ -7,7 +7,7 @@
 import { setTimeout as pause, setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { JobRecord } from '../../../core/job.ts'
 import { sumReplayed } from '../../../core/replayed.ts'
-import type { Finding } from '../../../findings/finding.ts'
+import type { Finding } from '../../../observe/findings/finding.ts'
 import { causeOf, exactMessage } from '../../causes.ts'
 import type { CauseInfo, Causes } from '../../job-api.ts'
 import { cacheOf } from '../cache.ts'

@@ -7,8 +7,8 @@ import { parseDuration } from '../../../core/time/duration.ts'
 import { parseInstant } from '../../../core/time/instant.ts'
 import { reviveEdited } from '../../../core/values/json-value.ts'
 import { parseEntityKey, parseUnreservedName } from '../../../definitions/entity.ts'
-import { instanceFilter } from '../../../entities/instance-filter.ts'
-import type { StateFilter } from '../../../entities/state-visits.ts'
+import { instanceFilter } from '../../../rules/entities/instance-filter.ts'
+import type { StateFilter } from '../../../rules/entities/state-visits.ts'
 import type {
   BulkSendPage,
   EntityDetail,

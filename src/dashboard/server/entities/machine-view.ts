@@ -1,13 +1,13 @@
 /** Builds the views of a machine and of one instance. They contain names and times, but no context or event fields. */
 
 import type { EntityKind } from '../../../backends/protocol/index.ts'
-import { acceptedEvents, allStates, type MachineChart } from '../../../entities/machine-chart.ts'
+import { acceptedEvents, allStates, type MachineChart } from '../../../rules/entities/machine-chart.ts'
 import {
   type MachineState,
   type MachineStep,
   ROOT_ACTOR,
   type StoredSnapshot,
-} from '../../../entities/machine-state.ts'
+} from '../../../rules/entities/machine-state.ts'
 import type { EntityRecord, EntitySnapshot } from '../../entity-api.ts'
 import type { JobRow } from '../../job-api.ts'
 import type { ActorView, MachineInstance, MachineOverview, PublishedChart, PublishedCharts } from '../../machine-api.ts'

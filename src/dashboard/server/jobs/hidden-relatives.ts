@@ -1,9 +1,9 @@
 /** Removes the related jobs that are in hidden queues from the reply of the job route, as the graph route does. */
 import { queueOf } from '../../../backends/shared/retention.ts'
 import type { JobId } from '../../../core/job.ts'
-import type { Blocker } from '../../../explain/blockers.ts'
-import type { Explanation } from '../../../explain/explain.ts'
-import { describeProgress } from '../../../explain/sub-job-status.ts'
+import type { Blocker } from '../../../observe/explain/blockers.ts'
+import type { Explanation } from '../../../observe/explain/explain.ts'
+import { describeProgress } from '../../../observe/explain/sub-job-status.ts'
 import type { Job } from '../../job-api.ts'
 import type { Access } from '../context.ts'
 import { canView } from './job-access.ts'

@@ -6,7 +6,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { JOB_STATES, type JobRecord } from '../../../core/job.ts'
 import type { JobPage } from '../../../definitions/job-requests.ts'
-import { mayWaitForLimit } from '../../../explain/listed-limit-waits.ts'
+import { mayWaitForLimit } from '../../../observe/explain/listed-limit-waits.ts'
 import type { Count, JobFilter, JobRow, Jobs } from '../../job-api.ts'
 import { cacheOf } from '../cache.ts'
 import type { RouteContext } from '../context.ts'

@@ -1,7 +1,7 @@
 /** Counts the `jobMachine` transitions of a job, for the lifecycle diagram. */
 import type { AttemptRecord, JobRelative, JobState } from '../../../core/job.ts'
-import { attemptAfter, type JobHistory, movesOf } from '../../../explain/job-moves.ts'
-import type { StepStanding } from '../../../explain/step-status.ts'
+import { attemptAfter, type JobHistory, movesOf } from '../../../observe/explain/job-moves.ts'
+import type { StepStanding } from '../../../observe/explain/step-status.ts'
 import type { Transition } from '../../job-api.ts'
 
 /**

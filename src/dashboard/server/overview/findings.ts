@@ -1,7 +1,7 @@
 /** Gives each finding the buttons that the dashboard offers for it. */
-import { bySeverity, notChecked, type Finding as SharedFinding } from '../../../findings/finding.ts'
-import { isUnchecked } from '../../../findings/store.ts'
-import { type FindingInputs, workloadFindings } from '../../../findings/workload.ts'
+import { bySeverity, notChecked, type Finding as SharedFinding } from '../../../observe/findings/finding.ts'
+import { isUnchecked } from '../../../observe/findings/store.ts'
+import { type FindingInputs, workloadFindings } from '../../../observe/findings/workload.ts'
 import type { Finding, FindingAction } from '../../api.ts'
 import type { Access } from '../context.ts'
 import { canView, isInternalQueue } from '../jobs/job-access.ts'

@@ -1,8 +1,8 @@
 /** Loads the findings that come from reading jobs: dead letters, stuck machines, and jobs that do not start. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { type Finding, notChecked } from '../../../findings/finding.ts'
-import { mayHaveBlockedSequence } from '../../../findings/long-waits.ts'
-import { hasOldJob } from '../../../findings/rules.ts'
+import { type Finding, notChecked } from '../../../observe/findings/finding.ts'
+import { mayHaveBlockedSequence } from '../../../observe/findings/long-waits.ts'
+import { hasOldJob } from '../../../observe/findings/rules.ts'
 import type { DashboardCache } from '../cache.ts'
 import type { RouteContext } from '../context.ts'
 import { scannedFindings } from '../dead-letters/cause-scan.ts'

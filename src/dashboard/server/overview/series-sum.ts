@@ -4,7 +4,7 @@
  */
 import type { SeriesBucket } from '../../../backends/protocol/index.ts'
 import { addNumbers, outcomeIn, quantileIn, type SeriesNumbers } from '../../../core/series.ts'
-import { failedCount, finishedCount, type PointFilter } from '../../../findings/series-totals.ts'
+import { failedCount, finishedCount, type PointFilter } from '../../../observe/findings/series-totals.ts'
 import type { Chart } from '../../api.ts'
 
 export interface Intervals {

@@ -1,7 +1,7 @@
 /** The current throughput and latency. Every panel takes its figures from here, so that they agree. */
 import type { SeriesBucket } from '../../../backends/protocol/index.ts'
 import { outcomeIn, quantileIn } from '../../../core/series.ts'
-import { failedCount, finishedCount, type PointFilter, sumBuckets } from '../../../findings/series-totals.ts'
+import { failedCount, finishedCount, type PointFilter, sumBuckets } from '../../../observe/findings/series-totals.ts'
 import { rounded } from './series-sum.ts'
 
 const WINDOW_MS = 300_000

@@ -3,7 +3,7 @@
  * queue. A key is therefore redacted if `redact` changes it for any job type that is known in the queue.
  */
 import type { KeyUsage } from '../../../backends/protocol/index.ts'
-import { byQueue, sumByType } from '../../../findings/series-totals.ts'
+import { byQueue, sumByType } from '../../../observe/findings/series-totals.ts'
 import type { RouteContext } from '../context.ts'
 import type { DataSource } from '../data-source.ts'
 import { HIDDEN, redactKey } from '../jobs/job-view.ts'

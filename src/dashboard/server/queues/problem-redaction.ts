@@ -1,8 +1,8 @@
 /** Applies `redact` and the user's queue access to the errors that workers send with their heartbeats. */
 import { mayRun } from '../../../core/worker-handlers.ts'
 import type { WorkerProblem } from '../../../core/worker-problem.ts'
-import type { Blocker } from '../../../explain/blockers.ts'
-import type { Explanation } from '../../../explain/explain.ts'
+import type { Blocker } from '../../../observe/explain/blockers.ts'
+import type { Explanation } from '../../../observe/explain/explain.ts'
 import type { ListedWorker } from '../../../worker/worker-list.ts'
 import type { RouteContext } from '../context.ts'
 import { HIDDEN, redactFailure, replaceStrings } from '../jobs/job-view.ts'

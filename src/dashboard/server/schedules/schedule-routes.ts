@@ -3,7 +3,7 @@
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
 import type { JobId, JobRecord } from '../../../core/job.ts'
 import { LIMITS, parseInteger, parseText, refuseUnknown } from '../../../core/options/config.ts'
-import type { ScheduleInfo } from '../../../schedules/schedule-info.ts'
+import type { ScheduleInfo } from '../../../rules/schedules/schedule-info.ts'
 import type { Schedules, Topics } from '../../api.ts'
 import type { DashboardCache } from '../cache.ts'
 import type { Route, RouteContext, Routes } from '../context.ts'

@@ -2,8 +2,8 @@
  * Finds the schedules that the overview warns about, at a cost that does not grow with their number. Stores index only
  * the due ones. To find those that skip ticks or wait for a job, each refresh reads the next page of all schedules.
  */
-import { isOverdue, isSkipping } from '../../../findings/rules.ts'
-import type { ScheduleInfo } from '../../../schedules/schedule-info.ts'
+import { isOverdue, isSkipping } from '../../../observe/findings/rules.ts'
+import type { ScheduleInfo } from '../../../rules/schedules/schedule-info.ts'
 import type { DataSource } from '../data-source.ts'
 
 const PAGE_SIZE = 1_000

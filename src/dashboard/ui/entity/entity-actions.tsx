@@ -2,7 +2,7 @@
 
 import { type Signal, signal } from '@preact/signals'
 import type { EntityAddress } from '../../../backends/protocol/index.ts'
-import { type AcceptedEvent, isWildcard } from '../../../entities/machine-chart.ts'
+import { type AcceptedEvent, isWildcard } from '../../../rules/entities/machine-chart.ts'
 import type { EntityKinds, SentMessage } from '../../entity-api.ts'
 import type { ApiResponse } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'

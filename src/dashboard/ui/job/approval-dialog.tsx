@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { isChatApproval, toolOfApproval } from '../../../core/approvals.ts'
-import type { OpenWait } from '../../../explain/step-status.ts'
+import type { OpenWait } from '../../../observe/explain/step-status.ts'
 import type { Job, JobActionResult, JobValues } from '../../job-api.ts'
 import { openDialog } from '../parts/dialog.tsx'
 import { TextField } from '../parts/form.tsx'

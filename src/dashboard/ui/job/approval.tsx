@@ -1,6 +1,6 @@
 /** The buttons that answer an agent's request to call a tool. */
 
-import type { OpenWait } from '../../../explain/step-status.ts'
+import type { OpenWait } from '../../../observe/explain/step-status.ts'
 import type { Job } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { loadOptional } from '../screens/load-optional.ts'

@@ -3,8 +3,8 @@
  * next step.
  */
 import { type ComponentChildren, Fragment } from 'preact'
-import type { Blocker } from '../../../explain/blockers.ts'
-import type { Explanation } from '../../../explain/explain.ts'
+import type { Blocker } from '../../../observe/explain/blockers.ts'
+import type { Explanation } from '../../../observe/explain/explain.ts'
 import type { Job } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { fullTime } from '../parts/format.ts'

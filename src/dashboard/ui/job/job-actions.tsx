@@ -6,7 +6,7 @@
 import { signal } from '@preact/signals'
 import { isApprovalSignal } from '../../../core/approvals.ts'
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import type { OpenWait } from '../../../explain/step-status.ts'
+import type { OpenWait } from '../../../observe/explain/step-status.ts'
 import type { Job, JobActionRequest, JobActionResult, JobValues } from '../../job-api.ts'
 import { type Shortcuts, useShortcuts } from '../keys.ts'
 import { ActionButton } from '../parts/action-button.tsx'

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals'
 import { addressInSignal, isEventSignal } from '../../../core/event-names.ts'
 import { isTerminal, type JobState } from '../../../core/job.ts'
-import { isWait, type StepBar, stepStatusLabel } from '../../../steps/waterfall.ts'
+import { isWait, type StepBar, stepStatusLabel } from '../../../rules/steps/waterfall.ts'
 import { showBytes } from '../../format.ts'
 import type { Job, StepRow, StepValue } from '../../job-api.ts'
 import { ActionButton } from '../parts/action-button.tsx'

@@ -3,7 +3,7 @@
  */
 import { type Signal, useSignal } from '@preact/signals'
 import { Fragment } from 'preact'
-import { stepWaterfall } from '../../../steps/waterfall.ts'
+import { stepWaterfall } from '../../../rules/steps/waterfall.ts'
 import type { Job, JobSteps, StepRow } from '../../job-api.ts'
 import { storeNow, storeTime } from '../clock.ts'
 import { ActionButton } from '../parts/action-button.tsx'

@@ -1,8 +1,8 @@
 /** One instance of a machine: its chart, the events that it accepts, its pending work and the path that it took. */
 import { useSignal } from '@preact/signals'
 import type { EntityAddress } from '../../../backends/protocol/index.ts'
-import { allStates, type ChartState } from '../../../entities/machine-chart.ts'
-import { type MachineStep, ROOT_ACTOR, type StoredStateValue } from '../../../entities/machine-state.ts'
+import { allStates, type ChartState } from '../../../rules/entities/machine-chart.ts'
+import { type MachineStep, ROOT_ACTOR, type StoredStateValue } from '../../../rules/entities/machine-state.ts'
 import type { ActorView, MachineInstance } from '../../machine-api.ts'
 import { edgeKey, eventLabel } from '../../statechart/edges.ts'
 import { promptEvent } from '../entity/entity-actions.tsx'

@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact'
 import type { JobState } from '../../../core/job.ts'
-import type { ChartState } from '../../../entities/machine-chart.ts'
-import type { ActorStatus, StateVisit } from '../../../entities/machine-state.ts'
+import type { ChartState } from '../../../rules/entities/machine-chart.ts'
+import type { ActorStatus, StateVisit } from '../../../rules/entities/machine-state.ts'
 import { pathsOf } from '../../statechart/edges.ts'
 import { Banner } from '../parts/notice.tsx'
 import { StateIcon } from '../parts/state.tsx'

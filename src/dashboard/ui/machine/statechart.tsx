@@ -1,7 +1,7 @@
 /** Draws a statechart. States and labels are HTML, so that links and text selection work as usual. */
 
 import { useMemo } from 'preact/hooks'
-import type { ChartState } from '../../../entities/machine-chart.ts'
+import type { ChartState } from '../../../rules/entities/machine-chart.ts'
 import { type Arrow, type Box, layOutChart } from '../../statechart/layout.ts'
 import type { Point, Rect } from '../../statechart/rows.ts'
 import { splitInvisible } from '../job/invisible-characters.ts'

@@ -3,7 +3,7 @@
  * jobs.
  */
 
-import { listNames } from '../../../explain/wording.ts'
+import { listNames } from '../../../observe/explain/wording.ts'
 import { byFirstCause, type CauseGroup } from '../../cause-groups.ts'
 import type { CauseInfo, Causes, Job } from '../../job-api.ts'
 import { actOnCause, Cause, causesPollInterval, ReplayCause } from '../job/cause-parts.tsx'

@@ -1,5 +1,5 @@
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import { sequenceOf } from '../../../entities/header.ts'
+import { sequenceOf } from '../../../rules/entities/header.ts'
 import type { Job } from '../../job-api.ts'
 import { RelatedJobs } from '../graph/graph.tsx'
 import { Attempts } from '../job/attempts.tsx'

@@ -1,6 +1,6 @@
 /** The schedules screen: each schedule's last run, next run, and skipped or missed runs. */
 
-import { isOverdue } from '../../../findings/rules.ts'
+import { isOverdue } from '../../../observe/findings/rules.ts'
 import type { Schedules } from '../../api.ts'
 import type { JobActionResult } from '../../job-api.ts'
 import { schedulesApiPath } from '../../server/preload.ts'

@@ -3,7 +3,7 @@
  * partition.
  */
 import { signal } from '@preact/signals'
-import { type Partition, partitionHealth } from '../../../findings/rules.ts'
+import { type Partition, partitionHealth } from '../../../observe/findings/rules.ts'
 import type { Topics } from '../../api.ts'
 import { ActionButton } from '../parts/action-button.tsx'
 import { openDialog } from '../parts/dialog.tsx'

@@ -1,0 +1,85 @@
+/**
+ * Gives a worker's steps access to the store: it reads checkpoints, and provides the write and the lease check for
+ * `ctx.transaction`. The reads that jobs request in one tick of the event loop share one call.
+ */
+
+import { requireTransactions } from '../../../backends/capabilities.ts'
+import type { JobSteps, LeaseRef, StepQuery } from '../../../backends/protocol/index.ts'
+import type { RecordWrite } from '../../../backends/transactional.ts'
+import type { Timers } from '../../../core/clock.ts'
+import type { BackendActor } from '../../kernel/backend-actor.ts'
+import { updateAlone } from '../../kernel/lone-update.ts'
+import { SignalWatch } from './signal-watch.ts'
+import { StepObserver, type StepObserverOptions } from './step-observer.ts'
+
+export interface StepsRead {
+  /** Null if the job does not exist. */
+  readonly jobSteps: JobSteps | null
+  readonly nowMs: number
+}
+
+interface PendingRead {
+  readonly query: StepQuery
+  readonly resolve: (read: StepsRead) => void
+  readonly reject: (error: unknown) => void
+}
+
+export interface CheckpointReaderOptions extends StepObserverOptions {
+  readonly backend: BackendActor
+  readonly timers: Timers
+  /** Returns true once the worker has stopped claiming jobs. No new step starts after that. */
+  readonly isStopping: () => boolean
+}
+
+export class CheckpointReader {
+  readonly isStopping: () => boolean
+  readonly observer: StepObserver
+  readonly signalWatch: SignalWatch
+  readonly #options: CheckpointReaderOptions
+  #pending: PendingRead[] = []
+
+  constructor(options: CheckpointReaderOptions) {
+    this.#options = options
+    this.observer = new StepObserver(options)
+    this.signalWatch = new SignalWatch(options)
+    this.isStopping = options.isStopping
+  }
+
+  /**
+   * Returns the write that stores a checkpoint inside the caller's transaction. Throws UNSUPPORTED if the backend
+   * cannot do that.
+   */
+  recordWrite(lease: LeaseRef): RecordWrite {
+    const { backend } = this.#options
+    requireTransactions(backend.backend, 'ctx.transaction')
+    return backend.transactional().recordWrite(lease)
+  }
+
+  /**
+   * Checks that the lease is still valid by sending an empty job update. The update locks the job, so it returns only
+   * after any open transaction that has written a checkpoint has ended.
+   */
+  async isLeaseValid({ id, token }: LeaseRef): Promise<boolean> {
+    return (await updateAlone(this.#options, { id, token, progress: null, lines: [], maxLogLines: 0 })) === 'applied'
+  }
+
+  read(query: StepQuery): Promise<StepsRead> {
+    return new Promise((resolve, reject) => {
+      this.#pending.push({ query, resolve, reject })
+      if (this.#pending.length === 1) this.#options.timers.defer(() => this.#sendPendingReads())
+    })
+  }
+
+  #sendPendingReads(): void {
+    const pending = this.#pending
+    this.#pending = []
+    this.#options.backend.ask('job.steps', { queries: pending.map(({ query }) => query) }).then(
+      ({ jobs, nowMs }) => {
+        for (const [index, { resolve }] of pending.entries()) resolve({ jobSteps: jobs[index] ?? null, nowMs })
+      },
+      (error: unknown) => {
+        for (const { reject } of pending) reject(error)
+      },
+    )
+  }
+}

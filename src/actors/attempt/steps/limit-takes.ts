@@ -1,0 +1,283 @@
+/**
+ * The `ctx.take` calls of one run. A take waits in its slot until the `Suspender` ends the run. Its ticket is then
+ * stored with the job, and the same take of the next run presents it. A grant is never stored: code that runs again
+ * calls the provider again, so it must take again.
+ */
+import { encodeValue } from '../../../backends/codec.ts'
+import type { LimitResult, LimitTake, LimitTicket } from '../../../backends/protocol/index.ts'
+import { Stopwatch } from '../../../core/time/stopwatch.ts'
+import { splitLimitId, type TakeRequest } from '../../../definitions/named-limit.ts'
+import { RECEIPTS_HEAD, type StepHead } from '../../../rules/steps/checkpoint.ts'
+import type { CheckpointCache } from '../../../rules/steps/checkpoint-cache.ts'
+import { type AttemptOwner, leaseEpochOf } from '../attempt-owner.ts'
+import { JointTake, type SendTake, waiterFor } from '../limits/joint-take.ts'
+import type { Checkpoints } from './checkpoints.ts'
+
+const SHORT_WAIT_MS = 1_000
+/** A job that has resumed up to this much too early keeps its slot. Another suspension would make it late. */
+const EARLY_MS = 250
+/** A longer wait for a second limit frees its slot, or one tenant's spent daily quota would stop every worker. */
+const SECOND_LIMIT_WAIT_MS = 300_000
+/** The tickets are stored like the receipt of an enqueue, which every release can read. */
+const TICKETS_KEY = '~limits'
+const TRIES_KEY = '~limits/tries'
+
+/** The try of a step in which a take was called. */
+export interface TakingStep {
+  readonly name: string
+  readonly hasFailed?: boolean
+}
+
+interface Take {
+  readonly joint: JointTake
+  readonly step: TakingStep | null
+  /** The monotonic time at which the take asks again if nothing wakes it. Null during a call. */
+  dueAt: number | null
+  /** The store's last answer, and the time of its first refusal. */
+  result?: LimitResult
+  since?: number | undefined
+  /** The last estimate of the grant's time, on the record's clock. */
+  expectedAt?: number | undefined
+  /** The position of a ticket that release 0.9.0 has stored. */
+  oldPosition?: number | undefined
+}
+
+const namesOf = ({ joint }: Take): readonly string[] => joint.requests.map(({ id }) => splitLimitId(id).name)
+
+/** Release 0.9.0 reads and writes only the third member. It lets a ticket of an unknown list join one of its own. */
+type StoredTicket = readonly [
+  id: string,
+  step: string | null,
+  old: { readonly from: number },
+  place?: { readonly ticket: LimitTicket; readonly waits: number } & Pick<Take, 'since' | 'expectedAt'>,
+]
+const OLD_TICKET = { level: -1, listId: -1, from: 0, to: 0 }
+
+const readStored = <T>({ endsWithLimitWait, receipts }: CheckpointCache, key: string): T[] =>
+  JSON.parse((endsWithLimitWait && receipts.get(key)) || '[]') as T[]
+
+type StoredTry = readonly [step: string, attempt: number]
+
+/** Returns the try at which a step continues. If a wait reset the count, a failing step would retry forever. */
+export const firstTryOf = (cache: CheckpointCache, step: string): number =>
+  (cache.endsWithLimitWait && readStored<StoredTry>(cache, TRIES_KEY).find(([name]) => name === step)?.[1]) || 1
+
+export interface TakeHost {
+  isRunning(step: string): boolean
+  /** Returns the number of a running step's current try. */
+  tryOf(step: string): number
+  /** A take has started to wait, or has ended. */
+  onChange(): void
+}
+
+export class LimitTakes {
+  /** True if the run has ended in order to wait for a limit. */
+  hasSuspended = false
+  /** The steps that have thrown without a checkpoint, and that the next run would therefore call again. */
+  readonly thrownSteps = new Set<string>()
+  readonly #owner: AttemptOwner
+  readonly #pending = new Set<Take>()
+  /** By limit name, the steps that got a grant in this run. Null stands for the code outside steps. */
+  readonly #granted = new Map<string, Set<TakingStep | null>>()
+  readonly #sleepers = new Set<() => void>()
+  readonly #waited: Stopwatch
+  #creditedMs = 0
+  #storedTickets: StoredTicket[] | null = null
+
+  /** A batch has no `host`, and never frees its slot. */
+  constructor(
+    private readonly checkpoints: Checkpoints,
+    private readonly host: TakeHost | null,
+  ) {
+    this.#owner = checkpoints.owner
+    this.#waited = new Stopwatch(this.#owner.env.clock)
+    this.#owner.signal().addEventListener('abort', () => this.stop())
+  }
+
+  /** Resolves with the times of the grants. Never settles if the run is suspended. */
+  async take(requests: readonly TakeRequest[], step: TakingStep | null): Promise<readonly number[]> {
+    const joint = new JointTake(requests, this.#owner.env)
+    const take: Take = { joint, step, dueAt: null }
+    this.#pending.add(take)
+    try {
+      if (this.host !== null) await this.checkpoints.load(false)
+      this.#restoreTicket(take)
+      const waiting = this.#waitForGrant(take)
+      this.#owner.activity?.pauseDuring(waiting)
+      if (await waiting) {
+        for (const name of namesOf(take)) this.#granted.set(name, (this.#granted.get(name) ?? new Set()).add(step))
+        return joint.accept()
+      }
+    } catch (error) {
+      if (this.#owner.abortedBy?.code !== 'SUSPENDED') throw error
+    } finally {
+      if (!this.hasSuspended || step?.hasFailed === true) void joint.leave(this.#owner.job.id)
+      if (joint.holdsUnits) void joint.refund()
+      this.#pending.delete(take)
+      if (this.#pending.size === 0) this.#owner.env.limitWaiters.runs.delete(this)
+      this.host?.onChange()
+    }
+    return new Promise(() => undefined)
+  }
+
+  #restoreTicket(take: Take): void {
+    const { joint, step } = take
+    for (const request of joint.requests) {
+      const index = this.#tickets.findIndex((stored) => stored[0] === request.id && stored[1] === (step?.name ?? null))
+      if (index < 0) continue
+      joint.awaited = request
+      const [, , old, place] = this.#tickets.splice(index, 1)[0] as StoredTicket
+      joint.ticket = place?.ticket
+      joint.waits = place?.waits ?? 0
+      take.since = place?.since
+      take.expectedAt = place?.expectedAt
+      if (place === undefined) take.oldPosition = old.from
+      return
+    }
+  }
+
+  /** Returns false if the take's step has timed out, so that the abandoned function does not call the provider. */
+  async #waitForGrant(take: Take): Promise<boolean> {
+    const { limits, clock } = this.#owner.env
+    const { joint } = take
+    const send: SendTake = (request, change) =>
+      this.checkpoints.retryWhileUnavailable(async () => {
+        take.result = await this.#send(take, request, change)
+        take.oldPosition = undefined
+        return take.result
+      })
+    while (take.step?.hasFailed !== true) {
+      const waitMs = await joint.ask(send)
+      this.checkpoints.requireActive()
+      if (waitMs === 0) return true
+      const { at, latestMs, ticket } = take.result as Required<LimitResult>
+      take.since ??= at
+      // This timer only matters without wake-ups, as after a rollback. It backs off if others keep overtaking.
+      const delayMs = Math.max(latestMs, at < (take.expectedAt ?? 0) ? 0 : Math.floor((at - take.since) / 10))
+      take.expectedAt = at + latestMs
+      take.dueAt = clock.monotonic() + delayMs
+      this.host?.onChange()
+      await this.#waited.runDuring(limits.watch.sleep(joint.awaited.id, ticket, delayMs, this.#sleepers))
+      take.dueAt = null
+    }
+    return false
+  }
+
+  async #send({ oldPosition }: Take, request: TakeRequest, change: LimitTake): Promise<LimitResult> {
+    const { env, job } = this.#owner
+    const send = (fields: Partial<LimitTake>): Promise<LimitResult> => {
+      this.checkpoints.requireActive()
+      return env.limits.send(request, { ...change, job: job.id, epoch: leaseEpochOf(job), ...fields })
+    }
+    if (change.ticket !== undefined || change.isProbe === true) return send({})
+    const probe = await send({ isProbe: true })
+    if (probe.waitMs === 0) return probe
+    const isUrgent = change.isUrgent === true || (this.host !== null && this.#wouldRepeatGrant())
+    const waiter = waiterFor(change, await env.limitWaiters.ranks.describe(job, isUrgent))
+    if (oldPosition === undefined) return send({ waiter, isUrgent })
+    // Round 0 precedes every waiter that has joined since the upgrade.
+    const rank = [waiter.order, 0, oldPosition] as const
+    return send({ ticket: { group: waiter.groups[1], rank, cost: change.cost, flow: 0, epoch: 0 } })
+  }
+
+  /** The tickets of the previous run that no take has presented yet. */
+  get #tickets(): StoredTicket[] {
+    this.#storedTickets ??= readStored<StoredTicket>(this.checkpoints.cache, TICKETS_KEY)
+    return this.#storedTickets
+  }
+
+  #isUnfinished(step: TakingStep | null): boolean {
+    return step === null || (step.hasFailed !== true && this.host?.isRunning(step.name) === true)
+  }
+
+  /** True if the next run would take again for a call that this run has made, and would repeat that call. */
+  #wouldRepeatGrant(names: readonly string[] = [...this.#granted.keys()]): boolean {
+    return names.some((name) => this.#hasRepeatableGrant(name))
+  }
+
+  #hasRepeatableGrant(name: string): boolean {
+    const steps = this.#granted.get(name) ?? new Set()
+    for (const step of steps) {
+      if (step === null || this.#isUnfinished(step) || this.thrownSteps.has(step.name)) return true
+      if (this.host?.isRunning(step.name) !== true) steps.delete(step)
+    }
+    return false
+  }
+
+  get #awaited(): readonly Take[] {
+    return [...this.#pending].filter(({ step }) => this.#isUnfinished(step))
+  }
+
+  get isPending(): boolean {
+    for (const { step } of this.#pending) if (this.#isUnfinished(step)) return true
+    return false
+  }
+
+  /** The running steps that wait for a take. */
+  get blockedSteps(): number {
+    return new Set(this.#awaited.flatMap(({ step }) => step?.name ?? [])).size
+  }
+
+  /** Stores the tickets and returns the job's delay, or returns null if the run should keep its slot. */
+  prepareSuspension(otherWaitEndsAt: number): number | null {
+    const takes = this.#awaited.toSorted((left, right) => (left.dueAt ?? 0) - (right.dueAt ?? 0))
+    const [first] = takes
+    if (first?.dueAt == null || takes.some(({ joint }) => joint.holdsUnits)) return null
+    // The next run would spend this take's units on an earlier take, so a loop would never finish.
+    if (this.#wouldRepeatGrant(takes.flatMap(namesOf))) return null
+    const delayMs = Math.ceil(Math.min(first.dueAt, otherWaitEndsAt) - this.#owner.env.clock.monotonic())
+    if (this.#keepsSlot(delayMs)) return null
+    const tries = new Map(readStored<StoredTry>(this.checkpoints.cache, TRIES_KEY))
+    for (const { step } of takes) if (step !== null) tries.set(step.name, this.host?.tryOf(step.name) ?? 1)
+    const retries = [...tries].filter(([, attempt]) => attempt > 1)
+    const { id, cost } = first.joint.awaited
+    const { rank } = first.joint.ticket as LimitTicket
+    return this.#store({ limitWait: { id, cost, rank } }, retries) ? delayMs : null
+  }
+
+  /** A retry or a snooze would otherwise present a used ticket, and overtake every waiter. */
+  discardUsedTickets(): void {
+    const { cache, isLoaded } = this.checkpoints
+    if (isLoaded && !this.hasSuspended && readStored(cache, TICKETS_KEY).length > 0) this.#store({}, [])
+  }
+
+  /** Returns false if the job has no room for more bookkeeping. */
+  #store(head: Pick<StepHead, 'limitWait'>, tries: readonly StoredTry[]): boolean {
+    const waiting = this.#awaited.filter(({ joint }) => joint.ticket !== undefined)
+    const tickets = [
+      ...waiting.map(({ joint: { awaited, ticket, waits }, step, since, expectedAt }) => [
+        awaited.id,
+        step?.name ?? null,
+        OLD_TICKET,
+        { ticket, waits, since, expectedAt },
+      ]),
+      ...this.#tickets,
+    ]
+    const entries = Object.entries({ [TICKETS_KEY]: JSON.stringify(tickets), [TRIES_KEY]: JSON.stringify(tries) })
+    const value = encodeValue(entries, 'tickets', Number.POSITIVE_INFINITY)
+    return this.checkpoints.writeBookkeeping({ ...RECEIPTS_HEAD, ...head }, value) !== null
+  }
+
+  /** Returns the waiting time that has not been added to the attempt's timeout yet, in whole milliseconds. */
+  takeCredit(): number {
+    const creditMs = Math.ceil(this.#waited.monotonic() - this.#creditedMs)
+    this.#creditedMs += creditMs
+    return creditMs
+  }
+
+  #keepsSlot(delayMs: number): boolean {
+    const { env, job } = this.#owner
+    if (delayMs <= SECOND_LIMIT_WAIT_MS && this.#wouldRepeatGrant()) return true
+    if (delayMs <= (this.checkpoints.cache.endsWithLimitWait ? EARLY_MS : 0)) return true
+    const maxMs = Math.min(SHORT_WAIT_MS, (job.timeoutMs || Number.POSITIVE_INFINITY) / 2)
+    // Under a fast limit every wait is short, and the waiters of a backlog would fill all slots.
+    const { runs, max } = env.limitWaiters
+    if (delayMs > maxMs || (!runs.has(this) && runs.size >= max())) return false
+    runs.add(this)
+    return true
+  }
+
+  stop(): void {
+    for (const wake of this.#sleepers) wake()
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * The `ctx.invoke` and `ctx.invokeMany` calls of one run that are in progress. An abort ends them at once, and a handler
+ * that has returned must still store the sub-jobs of its detached calls.
+ */
+import { CallOrder } from '../../../core/call-order.ts'
+import { Awaited, outcomeOf } from '../../../core/steps/awaited.ts'
+import type { AttemptOwner } from '../attempt-owner.ts'
+
+export class PendingInvocations {
+  readonly callOrder = new CallOrder()
+  readonly #owner: AttemptOwner
+  readonly #interrupt: () => unknown
+  readonly #rejecters = new Set<(error: unknown) => void>()
+  /** Maps the promise that the handler got to one that settles when the call has stored its sub-jobs or has failed. */
+  readonly #detached = new Map<Promise<unknown>, Promise<unknown>>()
+
+  /** `interrupt` is called after an abort. It throws the error for the handler, or releases the job. */
+  constructor(owner: AttemptOwner, interrupt: () => unknown) {
+    this.#owner = owner
+    this.#interrupt = interrupt
+    owner.signal().addEventListener('abort', () => this.#onAbort())
+  }
+
+  /**
+   * Settles like `work`, or rejects when the attempt is aborted. A store call can outlast the grace period, and a
+   * checkpoint that is still buffered when the attempt ends is never confirmed. The handler must wait for neither.
+   */
+  untilAborted(work: Promise<unknown>): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#rejecters.add(reject)
+      void work.then(resolve, reject).then(() => this.#rejecters.delete(reject))
+    })
+  }
+
+  addDetached(result: Promise<unknown>, enqueued: Promise<void>): void {
+    const remove = () => this.#detached.delete(result)
+    this.#detached.set(result, Promise.race([enqueued, outcomeOf(result)]).then(remove, remove))
+  }
+
+  /** Resolves when every detached call has stored its sub-jobs or has failed. Returns null if none is left. */
+  storeDetached(): Promise<unknown> | null {
+    if (this.#detached.size === 0) return null
+    // A wait for the enqueue rate limit ends, or suspends the job, only if the call is awaited.
+    for (const result of this.#detached.keys()) Awaited.relay(result, 'awaited', true)
+    return Promise.all(this.#detached.values())
+  }
+
+  #onAbort(): void {
+    if (this.#owner.isOver || this.#rejecters.size === 0) return
+    try {
+      this.#interrupt()
+    } catch (error) {
+      for (const reject of this.#rejecters) reject(error)
+    }
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * Validates the stored signals of one run against the job definition, because a sender may not have had the definition.
+ * An invalid signal is reported and hidden from the handler. It never fails the job.
+ */
+import type { StoredSignal } from '../../../backends/protocol/index.ts'
+import { toFailure } from '../../../core/failure.ts'
+import type { UnlimitedCode } from '../../../core/warning-codes.ts'
+import { parseSignal, type SignalDefinition } from '../../../rules/steps/signal-validation.ts'
+import type { AttemptOwner } from '../attempt-owner.ts'
+import { createLog } from '../job-log.ts'
+
+export class SignalFilter {
+  /** By signal number, so that each signal is validated once. Null stands for an invalid signal. */
+  readonly #results = new Map<number, Promise<StoredSignal | null>>()
+  readonly #invalidNumbersByName = new Map<string, readonly number[]>()
+
+  constructor(
+    private readonly owner: AttemptOwner,
+    private readonly definition: SignalDefinition,
+  ) {}
+
+  /** Returns the valid signals, with the output of their schemas as values. */
+  async selectValid(signals: readonly StoredSignal[]): Promise<readonly StoredSignal[]> {
+    const results = signals.map((signal) => {
+      const result = this.#results.get(signal.number) ?? this.#validate(signal)
+      this.#results.set(signal.number, result)
+      return result
+    })
+    return (await Promise.all(results)).filter((signal) => signal !== null)
+  }
+
+  /** Returns the numbers of the invalid signals with this name. Each number is returned once. */
+  takeInvalid(name: string): readonly number[] {
+    const numbers = this.#invalidNumbersByName.get(name) ?? []
+    this.#invalidNumbersByName.delete(name)
+    return numbers
+  }
+
+  async #validate(signal: StoredSignal): Promise<StoredSignal | null> {
+    try {
+      return { ...signal, value: await parseSignal(this.definition, signal, this.owner.env.payloadBytesMax) }
+    } catch (error) {
+      const { name, number } = signal
+      this.#invalidNumbersByName.set(name, [...(this.#invalidNumbersByName.get(name) ?? []), number])
+      // The job's log also reaches the dashboard and the CLI, where the sender can see it.
+      createLog(this.owner).warn(
+        { code: 'SIGNAL_INVALID' satisfies UnlimitedCode, signal: name, reason: toFailure(error).message },
+        'the job ignored a signal that does not match its definition. Correct the signal and send it again, with a new key if it had one',
+      )
+      return null
+    }
+  }
+}

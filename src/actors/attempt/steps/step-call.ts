@@ -1,0 +1,233 @@
+/**
+ * Calls the function of a step that has no checkpoint yet. It applies the step's timeout, and retries within the
+ * attempt if the step has a `retry` policy.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { retryDelayMs } from '../../../backends/rules.ts'
+import type { TimerHandle } from '../../../core/clock.ts'
+import { HoldfastError } from '../../../core/errors.ts'
+import { EVENT_TYPE } from '../../../core/event-names.ts'
+import { type Failure, failureClass, type Payload } from '../../../core/job.ts'
+import { anySignal } from '../../../core/steps/linked-abort.ts'
+import { LazyStepInfo } from '../../../core/steps/step-info.ts'
+import { withProperties } from '../../../core/values/failure-properties.ts'
+import { usesOption } from '../../../definitions/deduplication.ts'
+import type { StepInfo } from '../../../definitions/step.ts'
+import { nestedStepError } from '../../../rules/steps/errors.ts'
+import { EnqueueKeys, type StepEnqueue, stepKey } from '../../../rules/steps/key.ts'
+import { RETRY_DELAY_MS_MAX, type StepSettings } from '../../../rules/steps/options.ts'
+import { encodeResult } from '../../../rules/steps/result.ts'
+import type { AttemptOwner } from '../attempt-owner.ts'
+import { failureOf } from '../user-values.ts'
+
+export type StepFunction = (step: StepInfo) => unknown
+
+/** One call of a step's function. It records its attempt, because a handler may itself run other jobs. */
+export interface StepScope {
+  readonly owner: AttemptOwner
+  readonly name: string
+  /** Created by the first enqueue. */
+  keys?: EnqueueKeys
+  /** Set when the call has thrown or timed out. */
+  hasFailed?: boolean
+}
+
+/** The step in whose function the current code runs. */
+const currentStep = new AsyncLocalStorage<StepScope>()
+
+/** Throws BAD_STEP if called inside another step of the same attempt. */
+export function requireNotNested(owner: AttemptOwner, name: string): void {
+  const outer = currentStep.getStore()
+  if (outer?.owner === owner) throw nestedStepError(name, outer.name)
+}
+
+export function currentScope(owner: AttemptOwner): StepScope | null {
+  const scope = currentStep.getStore()
+  return scope?.owner === owner ? scope : null
+}
+
+export const inScope = <T>(scope: StepScope, call: () => T): T => currentStep.run(scope, call)
+
+/** Runs `call` as if inside the named step, or outside any step if `name` is null. */
+export const runInStep = <T>(owner: AttemptOwner, name: string | null, call: () => T): T =>
+  name === null ? call() : inScope({ owner, name }, call)
+
+const OUTSIDE_TRANSACTION_CODES = {
+  enqueue: 'ENQUEUE_OUTSIDE_TRANSACTION',
+  publish: 'PUBLISH_OUTSIDE_TRANSACTION',
+} as const
+
+/** Warns inside `ctx.transaction`: these calls use the store's own connection, so a rollback does not undo them. */
+export function warnIfInTransaction(owner: AttemptOwner, kind: 'enqueue' | 'publish', method: string = kind): void {
+  const scope = currentStep.getStore()
+  if (scope?.owner !== owner || owner.updates.steps?.isTransaction(scope.name) !== true) return
+  owner.env.warn(
+    { code: OUTSIDE_TRANSACTION_CODES[kind], job_id: owner.job.id, type: owner.job.type, step: scope.name },
+    `ctx.${method} was called inside ctx.transaction, and takes effect even if the transaction rolls back. Use hf.${method}Tx(tx, …)`,
+  )
+}
+
+const keyOf = ({ job, updates }: AttemptOwner, name: string): string => stepKey(updates.steps?.keysOf ?? job.id, name)
+
+/** Enqueues a job for a handler. Inside a step, the job is deduplicated against earlier calls of that step. */
+export function enqueueFrom(owner: AttemptOwner, enqueue: StepEnqueue): ReturnType<AttemptOwner['env']['enqueue']> {
+  const { job, input, options } = enqueue
+  const { env } = owner
+  const scope = currentStep.getStore()
+  warnIfInTransaction(owner, 'enqueue', job === EVENT_TYPE ? 'sendEvent' : 'enqueue')
+  if (scope?.owner !== owner || options?.idempotencyKey === null) return env.enqueue(job, input, options, owner.job)
+  scope.keys ??= new EnqueueKeys(keyOf(owner, scope.name))
+  const enqueueKey = scope.keys.next(enqueue, env.payloadBytesMax)
+  if (enqueueKey === null) return env.enqueue(job, input, options, owner.job)
+  // A unique or debounced job cannot also have an idempotency key. Its own key and the step's receipt deduplicate it.
+  const hasOwnKey = usesOption('unique', job, options) || usesOption('debounce', job, options)
+  const keyedOptions = hasOwnKey ? options : { ...options, idempotencyKey: options.idempotencyKey ?? enqueueKey.key }
+  const send = () => env.enqueue(job, input, keyedOptions, owner.job)
+  return owner.updates.steps?.enqueueOnce(scope.name, enqueueKey, send) ?? send()
+}
+
+export interface StepCallParts {
+  readonly owner: AttemptOwner
+  readonly name: string
+  readonly run: StepFunction
+  readonly settings: StepSettings
+}
+
+/** The outcome of a step, to be stored as its checkpoint. */
+export interface StepOutcome {
+  readonly value: Payload
+  /** Null if the step succeeded. */
+  readonly failure: Failure | null
+  /** For a failed step, how many times its function was called. */
+  readonly tries?: number
+}
+
+export class StepCall {
+  /** True while the step's function is running, and false during a backoff. */
+  isCalling = false
+  /** The number of the current try. */
+  attempt = 1
+  readonly #parts: StepCallParts
+  readonly #stopController = new AbortController()
+  /** Cuts short the backoff between two tries. */
+  #skipBackoff: () => void = () => undefined
+
+  constructor(parts: StepCallParts) {
+    this.#parts = parts
+  }
+
+  get hasTimeout(): boolean {
+    return this.#parts.settings.timeoutMs !== null
+  }
+
+  /** Aborts the step's signal and prevents further tries. Called when the attempt ends. */
+  stop(reason: HoldfastError): void {
+    this.#stopController.abort(reason)
+    this.#skipBackoff()
+  }
+
+  /** Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint. */
+  async runToOutcome(firstTry: number): Promise<StepOutcome> {
+    const { owner, name } = this.#parts
+    for (let attempt = firstTry; ; attempt += 1) {
+      this.attempt = attempt
+      const scope: StepScope = { owner, name }
+      let value: unknown
+      this.#setCalling(true)
+      try {
+        value = await owner.env.steps.observer.call(owner, { name, attempt }, () => this.#tryOnce(scope, attempt))
+        this.#setCalling(false)
+      } catch (error) {
+        this.#setCalling(false)
+        scope.hasFailed = true
+        owner.updates.output?.withdraw(name)
+        const signalCheck = owner.abortIfSignalled?.() ?? null
+        if (signalCheck !== null) await signalCheck
+        const failure = failureOf(error, owner.env.clock)
+        const delayMs = this.#backoffAfter(failure, attempt)
+        if (delayMs === null) throw error
+        if (delayMs === 'never') return { value: '', failure: withProperties(failure, error), tries: attempt }
+        await this.#pause(delayMs)
+        if (this.#stopReason !== null) throw error
+        continue
+      }
+      return { value: encodeResult(name, value, owner.env.payloadBytesMax), failure: null }
+    }
+  }
+
+  #setCalling(isCalling: boolean): void {
+    this.isCalling = isCalling
+    this.#parts.owner.activity?.touch()
+  }
+
+  get #stopReason(): HoldfastError | null {
+    const { signal } = this.#stopController
+    return this.#parts.owner.abortedBy ?? (signal.aborted ? (signal.reason as HoldfastError) : null)
+  }
+
+  /**
+   * Returns the backoff before the next try. Null means that the error goes to the handler without a checkpoint.
+   * 'never' means that the step has failed permanently.
+   */
+  #backoffAfter(failure: Failure, attempt: number): number | 'never' | null {
+    const { owner, settings } = this.#parts
+    if (settings.retry === null || this.#stopReason !== null || failure.code === 'BAD_STEP') return null
+    if (failure.snoozeScope !== undefined) return null
+    const isPermanent = failure.permanent === true || failureClass(failure.code) === 'permanent'
+    if (isPermanent || attempt >= settings.retry.attempts) return 'never'
+    const delayMs = failure.retryAfterMs ?? retryDelayMs(settings.retry, attempt, owner.env.random)
+    // A longer backoff would occupy the slot for too long, so the whole job retries instead.
+    return delayMs > RETRY_DELAY_MS_MAX ? null : delayMs
+  }
+
+  #pause(delayMs: number): Promise<void> {
+    const { timers } = this.#parts.owner.env
+    return new Promise((resolve) => {
+      const timer = timers.set(resolve, delayMs)
+      this.#skipBackoff = () => {
+        timers.clear(timer)
+        resolve()
+      }
+    })
+  }
+
+  #tryOnce(scope: StepScope, attempt: number): Promise<unknown> {
+    const { owner, name, run, settings } = this.#parts
+    const timeoutController = new AbortController()
+    const combineSignals = (): AbortSignal =>
+      anySignal([owner.signal(), this.#stopController.signal, timeoutController.signal])
+    const info = new LazyStepInfo({ name, key: keyOf(owner, name), attempt }, combineSignals)
+    const result = promiseOf(() => currentStep.run(scope, run, info))
+    const { timeoutMs } = settings
+    return timeoutMs === null ? result : this.#withTimeout(result, timeoutMs, timeoutController)
+  }
+
+  /** Rejects when the timeout passes. A result that arrives later is ignored. */
+  #withTimeout(result: Promise<unknown>, timeoutMs: number, timeoutController: AbortController): Promise<unknown> {
+    const { owner, name } = this.#parts
+    const { timers } = owner.env
+    let timer: TimerHandle = null
+    const timedOut = new Promise<never>((_, reject) => {
+      timer = timers.set(() => {
+        const problem = `the step '${name}' ran longer than its timeout of ${timeoutMs} ms`
+        const reason = new HoldfastError('TIMEOUT', problem, { details: { step: name, timeoutMs } })
+        reject(reason)
+        timeoutController.abort(reason)
+        owner.env.onOutlived(owner.job, `${problem}, and may still be running`)
+      }, timeoutMs)
+    })
+    return Promise.race([result, timedOut]).finally(() => timers.clear(timer))
+  }
+}
+
+/** Reuses the promise of an async function, because each extra promise triggers the async context hooks. */
+function promiseOf(call: () => unknown): Promise<unknown> {
+  try {
+    return Promise.resolve(call())
+  } catch (error) {
+    return Promise.reject(error)
+  }
+}
+
+/** Returns the attempt whose step function is running in the current async context, or null. */
+export const currentStepOwner = (): AttemptOwner | null => currentStep.getStore()?.owner ?? null

@@ -1,0 +1,656 @@
+/**
+ * The steps, sleeps and signal waits of one run of a handler. Each call first checks for a result from an earlier
+ * run, and does its work only if there is none. If the `Suspender` ends the attempt, the handler's pending calls never
+ * settle, and a later run resumes from the checkpoints.
+ */
+
+import { clockHorizon } from '../../../backends/rules.ts'
+import type { TimerHandle, Timers } from '../../../core/clock.ts'
+import { addressInSignal, isEventSignal } from '../../../core/event-names.ts'
+import { tagWithStep } from '../../../core/failure.ts'
+import type { Failure } from '../../../core/job.ts'
+import { Awaited, type Interest } from '../../../core/steps/awaited.ts'
+import { reportAsMisuse, requireFunction } from '../../../core/steps/misuse.ts'
+import { Unawaited } from '../../../core/steps/unawaited.ts'
+import type { TakeRequest } from '../../../definitions/named-limit.ts'
+import type { StepKind, StepOptions, WaitForOptions } from '../../../definitions/step.ts'
+import { endOf } from '../../../rules/steps/checkpoint.ts'
+import type { NamedCheckpoints } from '../../../rules/steps/checkpoint-cache.ts'
+import { badStep, missingInvokeNameError } from '../../../rules/steps/errors.ts'
+import type { EnqueueKey } from '../../../rules/steps/key.ts'
+import { isCallbackName, isPatchMarker, type MarkerMethod } from '../../../rules/steps/markers.ts'
+import { discardsAnswer, isCaughtError, isNewPrompt } from '../../../rules/steps/model-steps.ts'
+import {
+  parseCallbackOptions,
+  parseMarkerName,
+  parseSleep,
+  parseStepName,
+  parseStepOptions,
+  parseWaitFor,
+  type WaitEnd,
+} from '../../../rules/steps/options.ts'
+import type { CallEvent, ResumePoint } from '../../../rules/steps/resume-point.ts'
+import { requireListedSignal } from '../../../rules/steps/signal-validation.ts'
+import { abortReason } from '../abort-reason.ts'
+import type { AttemptOwner } from '../attempt-owner.ts'
+import { type Deferred, type Enqueued, newDeferred, type RunningSteps } from '../attempt-updates.ts'
+import { Checkpoints } from './checkpoints.ts'
+import { discardLateEvent, EventWait, UNSTORED_SIGNAL } from './event-wait.ts'
+import { firstTryOf, LimitTakes, type TakingStep } from './limit-takes.ts'
+import { PendingInvocations } from './pending-invocations.ts'
+import { requireAnswersRead } from './prompt-check.ts'
+import { ReplayedProgress, type Report, SHUTDOWN_HEAD } from './replayed-progress.ts'
+import { requireNotNested, StepCall, type StepFunction } from './step-call.ts'
+import { StepCallbacks } from './step-callbacks.ts'
+import { StepPatches } from './step-patches.ts'
+import { StepReceipts } from './step-receipts.ts'
+import { type Commit, StepTransaction } from './step-transaction.ts'
+import { type OpenWait, StepWaits, type WaitUse } from './step-waits.ts'
+import { type Invocation, SubJobCall, type SubJobCallParts, warnIfCallChanged } from './sub-job-call.ts'
+import { Suspender } from './suspender.ts'
+
+/**
+ * How long a failed handler's steps may keep running when no timeout bounds them. A step may depend on the one that
+ * failed and never finish.
+ */
+const DRAIN_MS = 600_000
+const LOGGED_NAMES_MAX = 10
+
+interface Wait {
+  readonly name: string
+  readonly kind: Exclude<StepKind, 'step' | 'transaction' | 'invoke'>
+  readonly waitEnd: WaitEnd
+  readonly signal: string | null
+}
+
+const neverSettles = (): Promise<never> => new Promise(() => undefined)
+
+export class StepRun implements RunningSteps {
+  readonly unawaited = new Unawaited()
+  readonly callEvents: CallEvent[] = []
+  /** Called if calls are still in progress after the handler has returned. */
+  onOutlivesHandler: () => void = () => undefined
+  readonly #owner: AttemptOwner
+  readonly #checkpoints: Checkpoints
+  readonly #receipts: StepReceipts
+  readonly #waits: StepWaits
+  readonly #suspender: Suspender
+  readonly #running = new Map<string, StepCall | StepTransaction>()
+  /** Null unless the job has resumed. */
+  readonly #progress: ReplayedProgress | null
+  /** Callbacks that wait until no step is running. */
+  #idleWaiters: (() => void)[] = []
+  /** The handler has thrown. Running steps may finish, but nothing new starts and the job is not suspended. */
+  failure: Failure | null = null
+  #drainTimer: TimerHandle = null
+  #onStepEnd: (() => void) | null = null
+  readonly #attemptEndListeners: (() => void)[] = []
+  #invocations: PendingInvocations | null = null
+  #hasReturned = false
+  /** New calls wait until the latest caught error of a model is stored. */
+  #caughtErrorWrite: Promise<unknown> | null = null
+  #handlerReturn: Deferred | null = null
+  #stepCallbacks: StepCallbacks | null = null
+  /** Null unless the job has resumed. */
+  readonly #patches: StepPatches | null
+
+  constructor(owner: AttemptOwner, defer: Timers['defer'] = (run) => owner.env.timers.defer(run)) {
+    this.#owner = owner
+    this.#checkpoints = new Checkpoints(owner, defer)
+    this.#waits = new StepWaits(this.#checkpoints, () => this.#suspender.checkIdle())
+    this.#suspender = new Suspender(this.#checkpoints, this.#waits, () => this.failure !== null)
+    this.#receipts = new StepReceipts(this.#checkpoints)
+    this.#progress = owner.job.resumed === true ? new ReplayedProgress(this.#checkpoints) : null
+    this.#patches = owner.job.resumed === true ? new StepPatches(this.#checkpoints) : null
+    owner.updates.steps = this
+  }
+
+  get isWaiting(): boolean {
+    const isWorking = [...this.#running.values()].some((call) => !(call instanceof StepCall) || call.isCalling)
+    return !isWorking && this.#suspender.hasAwaitedCalls
+  }
+
+  get keysOf(): string | undefined {
+    return this.#checkpoints.cache.keysOf
+  }
+
+  get resumePoint(): ResumePoint | null {
+    return this.#suspender.resumePoint
+  }
+
+  whenLoaded(): Promise<void> | null {
+    return this.#checkpoints.isLoaded ? null : (this.#checkpoints.load(false)?.catch(() => undefined) ?? null)
+  }
+
+  resultNumberOf(name: string): number | undefined {
+    return this.#checkpoints.cache.stored.get(name)?.end?.step.number
+  }
+
+  reportProgress(report: Report): Promise<void> {
+    return this.#progress?.report(report, this.#running.size > 0) ?? report()
+  }
+
+  isTransaction(step: string): boolean {
+    return this.#running.get(step) instanceof StepTransaction
+  }
+
+  isUrgent(step: string): boolean {
+    const call = this.#running.get(step)
+    return call instanceof StepCall ? call.hasTimeout : call !== undefined
+  }
+
+  enqueueOnce(step: string, key: EnqueueKey, enqueue: () => Promise<Enqueued>): Promise<Enqueued> {
+    return this.#receipts.enqueueOnce(step, key, enqueue)
+  }
+
+  step(name: string, run: StepFunction, options: StepOptions = {}): Promise<unknown> {
+    if (discardsAnswer(options)) return this.#reopen(name)
+    const holdsNewCalls = isCaughtError(options)
+    const result = this.#trackCall(name, async () => {
+      parseStepName(name)
+      requireFunction('step', name, run)
+      const userOptions = holdsNewCalls || isNewPrompt(options) ? {} : options
+      const settings = reportAsMisuse('step', name, () => parseStepOptions(name, userOptions))
+      const earlier = await this.#lookUpStep(name, 'step', false)
+      // `end` is the checkpoint with the result, if an earlier run has finished the step.
+      if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
+      if (isNewPrompt(options) && earlier === null) {
+        await requireAnswersRead(this.#owner, this.#checkpoints.cache, name)
+        await this.#requireRunnable()
+      }
+      return this.#runStep(new StepCall({ owner: this.#owner, name, run, settings }), name)
+    })
+    if (holdsNewCalls) this.#holdNewCalls(result)
+    return tagWithStep(name, result)
+  }
+
+  /** The handler is about to fail, so the checkpoint is stored with the attempt's ack. */
+  async #reopen(name: string): Promise<void> {
+    this.#checkpoints.requireActive()
+    this.#checkpoints.recordWaitStart({ name, kind: 'step', outcome: 'open', durationMs: null })
+    this.#owner.updates.output?.withdraw(name)
+  }
+
+  /** A thread runs no step after its handler has returned, and detached sub-jobs must still be enqueued then. */
+  #holdNewCalls(write: Promise<unknown>): void {
+    this.#handlerReturn ??= newDeferred()
+    this.#caughtErrorWrite = Promise.race([write, this.#handlerReturn.promise])
+    this.#caughtErrorWrite.catch(() => undefined)
+  }
+
+  transaction(name: string, commit: Commit): Promise<unknown> {
+    const result = this.#trackCall(name, async () => {
+      const write = reportAsMisuse('transaction', name, () => this.#owner.env.steps.recordWrite(this.#owner.job))
+      const earlier = await this.#lookUpStep(parseStepName(name), 'transaction', false)
+      if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
+      if (this.#waits.size > 0) await this.#yieldToWaits()
+      const transaction = new StepTransaction(this.#checkpoints, name)
+      this.#running.set(name, transaction)
+      this.#owner.activity?.touch()
+      try {
+        const { observer } = this.#owner.env.steps
+        const stored = await observer.call(this.#owner, { name, attempt: 1 }, () =>
+          transaction.runToCommit(write, commit),
+        )
+        this.#receipts.discard(name)
+        return this.#checkpoints.deliverStored(stored)
+      } catch (error) {
+        this.#onStepThrew(name)
+        throw error
+      } finally {
+        this.#onStepFinished(name)
+      }
+    })
+    return tagWithStep(name, result)
+  }
+
+  take(requests: readonly TakeRequest[], step: TakingStep | null): Promise<readonly number[]> {
+    if (step !== null && this.isTransaction(step.name)) {
+      const problem = `ctx.take was called inside the transaction '${step.name}', which would hold its locks during the wait. Take before the transaction`
+      throw badStep('nested', step.name, problem)
+    }
+    this.#suspender.takes ??= new LimitTakes(this.#checkpoints, {
+      isRunning: (name) => this.#running.has(name),
+      tryOf: (name) => (this.#running.get(name) as StepCall).attempt,
+      onChange: () => this.#suspender.checkIdle(),
+    })
+    return this.#suspender.takes.take(requests, step)
+  }
+
+  takeCredit(): number {
+    return this.#suspender.takes?.takeCredit() ?? 0
+  }
+
+  sleep(name: string, until: unknown): Promise<unknown> {
+    return this.#wait(name, () => ({
+      name: parseStepName(name),
+      kind: 'sleep',
+      signal: null,
+      waitEnd: reportAsMisuse('sleep', name, () => parseSleep(until)),
+    }))
+  }
+
+  waitFor(name: string, options: WaitForOptions): Promise<unknown> {
+    return this.#wait(name, () => {
+      const parse = () => parseWaitFor(name, options)
+      const { end: waitEnd, signal } = isEventSignal(parseStepName(name))
+        ? reportAsMisuse('waitForEvent', addressInSignal(name), parse)
+        : reportAsMisuse('waitFor', name, parse)
+      const definition = this.#owner.env.handlers.get(this.#owner.job)?.contract
+      if (definition !== undefined) reportAsMisuse('waitFor', name, () => requireListedSignal(definition, signal))
+      return { name, kind: 'signal', waitEnd, signal }
+    })
+  }
+
+  async marker(method: MarkerMethod, name: string, options: unknown): Promise<unknown> {
+    const marker = parseMarkerName(method, name)
+    requireNotNested(this.#owner, name)
+    if (method === 'patched') return this.#patched(marker, typeof options === 'boolean' ? options : undefined)
+    const end = reportAsMisuse(method, name, () => parseCallbackOptions(options))
+    return this.#recordOnce(marker, true, () => this.#callbacks.create(name, end))
+  }
+
+  get #callbacks(): StepCallbacks {
+    this.#stepCallbacks ??= new StepCallbacks(this.#checkpoints)
+    return this.#stepCallbacks
+  }
+
+  #recordOnce(name: string, isLoadNeeded: boolean, record: () => Promise<unknown>): Promise<unknown> {
+    return this.#trackCall(name, async () => {
+      const earlier = await this.#lookUpStep(name, 'step', isLoadNeeded)
+      return earlier?.end ? this.#checkpoints.deliverStored(earlier.end) : record()
+    })
+  }
+
+  /** A handler thread passes `isDirect` from its own `Continuation`. */
+  async #patched(name: string, isDirect: boolean | undefined): Promise<unknown> {
+    const [checkpoints, position] = [this.#checkpoints, this.#patches?.guardPosition(isDirect) ?? 0]
+    const head = { name, kind: 'step', outcome: 'done', durationMs: 0 } as const
+    await this.whenLoaded()
+    if (!checkpoints.isLoaded || this.#patches?.decide(name, position) !== false)
+      return this.#recordOnce(name, false, () => checkpoints.record(head, 'true'))
+    // The old path must replay as if this call were absent, or a race could get another winner. The answer therefore
+    // precedes all stored results, and does not wait for its write. If that is lost, the next run decides the same.
+    if (checkpoints.cache.use(name, 'step') === null) checkpoints.store(head, 'false').catch(() => undefined)
+    await checkpoints.order.whenNext(0)
+    this.#patches.onReturnedFalse(name, position)
+    return false
+  }
+
+  invoke(invocation: Invocation): Promise<unknown> {
+    const { name, isDetached } = invocation
+    this.#invocations ??= new PendingInvocations(this.#owner, () => this.#requireRunnable())
+    const invocations = this.#invocations
+    const cancelWarning = this.unawaited.add(name)
+    const enqueued = newDeferred()
+    const onEnqueued = (): void => {
+      if (isDetached) cancelWarning()
+      enqueued.resolve()
+    }
+    const result = this.#trackWait(
+      name,
+      (use, onOpen) =>
+        invocations.untilAborted(
+          this.#runInvocation({ ...invocation, onEnqueued, callOrder: invocations.callOrder }, use, onOpen),
+        ),
+      (interest) => {
+        // A `catch` alone does not keep the sub-jobs from being cancelled.
+        if (interest !== 'none' && !this.#hasReturned) cancelWarning()
+      },
+    )
+    if (isDetached) invocations.addDetached(result, enqueued.promise)
+    return result
+  }
+
+  async #runInvocation(
+    invocation: Invocation & Pick<SubJobCallParts, 'onEnqueued' | 'callOrder'>,
+    use: WaitUse,
+    onOpen: (wait: OpenWait) => void,
+  ): Promise<unknown> {
+    const { name, method } = invocation
+    if (typeof name !== 'string') throw missingInvokeNameError(method)
+    const earlier = await this.#lookUpStep(parseStepName(name), 'invoke', true)
+    if (earlier?.end) {
+      warnIfCallChanged(this.#owner, invocation, earlier, null)
+      invocation.onEnqueued()
+      return this.#checkpoints.deliverStored(earlier.end)
+    }
+    let history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
+    const wait: SubJobCallParts['wait'] = (fields, finish) => {
+      this.#checkpoints.requireActive()
+      const openWait: OpenWait = { ...history, ...fields, name, until: null, use }
+      history = openWait
+      onOpen(openWait)
+      const ended = this.#waits.open(openWait, async (signal) => {
+        if (this.#isInterrupted) await this.#requireRunnable()
+        return finish(signal)
+      })
+      return ended as Promise<never>
+    }
+    const attemptEnded = new Promise<void>((resolve) => this.#attemptEndListeners.push(resolve))
+    return new SubJobCall({ ...invocation, checkpoints: this.#checkpoints, earlier, attemptEnded, wait }).run()
+  }
+
+  storeDetached(): Promise<unknown> | null {
+    this.#hasReturned = true
+    this.#handlerReturn?.resolve()
+    this.#progress?.flush()
+    if (this.#patches?.needsCheck(true) !== true) return this.#storeInvocations()
+    this.onOutlivesHandler()
+    return Promise.resolve().then(() => {
+      this.#patches?.verify()
+      return this.#storeInvocations()
+    })
+  }
+
+  #storeInvocations(): Promise<unknown> | null {
+    const stored = this.#invocations?.storeDetached() ?? null
+    if (stored === null) return null
+    this.onOutlivesHandler()
+    return stored.then(() => this.#checkpoints.requireActive())
+  }
+
+  get #isInterrupted(): boolean {
+    const { abortedBy, isOver, env } = this.#owner
+    return this.failure !== null || abortedBy !== null || isOver || env.steps.isStopping()
+  }
+
+  /**
+   * Marks the name as used and returns its checkpoints, or null if it has none. A new call first waits until all
+   * requested results have been delivered.
+   */
+  async #lookUpStep(name: string, kind: StepKind, isLoadNeeded: boolean): Promise<NamedCheckpoints | null> {
+    const { cache, order } = this.#checkpoints
+    // Read before the first await, so that the step which stores the error does not wait for itself.
+    const caughtErrorWrite = this.#caughtErrorWrite
+    requireNotNested(this.#owner, name)
+    await this.#requireRunnable()
+    const loading = this.#checkpoints.load(isLoadNeeded)
+    if (loading !== null) await loading
+    const earlier = cache.use(name, kind)
+    if (earlier !== null) this.#progress?.onStoredCall()
+    if (earlier?.end) return earlier
+    const needsCheck = earlier?.isLost !== true && this.#patches?.needsCheck(earlier === null) === true
+    try {
+      if (caughtErrorWrite !== null && earlier === null) await caughtErrorWrite
+      // Steps start in call order. The waits of a race must all open before one of them takes a signal.
+      const isBehind = kind === 'step' ? !order.isIdle : !order.isEmpty
+      // A wait of an earlier run opens immediately, so that a lost race is recorded. It cannot end before the pending
+      // results are delivered.
+      if (needsCheck || (earlier === null && (cache.isReplaying || isBehind))) await order.whenEmpty()
+      const stopped = this.#requireRunnable()
+      if (stopped !== null) return stopped
+      if (needsCheck) this.#patches?.verify()
+      if (earlier === null) this.#patches?.onNewCall()
+      return earlier
+    } catch (error) {
+      cache.free(name)
+      throw error
+    }
+  }
+
+  /**
+   * On SQLite a transaction takes its checkpoint number when it starts, so a wait that is over must end before that.
+   */
+  async #yieldToWaits(): Promise<void> {
+    await this.#checkpoints.order.whenEmpty()
+    await this.#checkpoints.barrier
+    await this.#requireRunnable()
+  }
+
+  /**
+   * Throws if the attempt is over or was aborted. If the worker is stopping, the handler gets no error: the job is
+   * released, and the returned promise never settles. Not async, because every promise runs the async context hooks.
+   */
+  #requireRunnable(): Promise<never> | null {
+    const { abortedBy, isOver, env } = this.#owner
+    if (this.failure !== null) return neverSettles()
+    const isStopping = abortedBy === null ? env.steps.isStopping() : abortedBy.code === 'SHUTTING_DOWN'
+    if (isStopping && !isOver) return this.#release()
+    this.#checkpoints.requireActive()
+    return null
+  }
+
+  async #runStep(call: StepCall, name: string): Promise<unknown> {
+    const { clock } = this.#owner.env
+    const startedAt = clock.monotonic()
+    this.#running.set(name, call)
+    try {
+      const { value, failure, tries = 1 } = await call.runToOutcome(firstTryOf(this.#checkpoints.cache, name))
+      this.#suspender.takes?.thrownSteps.delete(name)
+      const durationMs = Math.round(clock.monotonic() - startedAt)
+      if (this.#checkpoints.barrier !== null) await this.#checkpoints.barrier
+      const outcome = failure === null ? 'done' : 'failed'
+      const head = { name, kind: 'step', outcome, durationMs, ...(failure !== null && { failure, tries }) } as const
+      const result = this.#checkpoints.record(head, value)
+      // A replay runs a failed step again.
+      if (failure === null) this.#receipts.discard(name)
+      this.#onStepFinished(name)
+      return await result
+    } catch (error) {
+      if (this.#running.has(name)) {
+        this.#onStepThrew(name)
+        this.#onStepFinished(name)
+      }
+      throw error
+    }
+  }
+
+  #onStepThrew(name: string): void {
+    this.#suspender.takes?.thrownSteps.add(name)
+    this.#owner.updates.output?.withdraw(name)
+    this.#checkpoints.cache.free(name)
+    this.#suspender.wasCutShort ||= this.#isInterrupted
+  }
+
+  #onStepFinished(name: string): void {
+    this.#running.delete(name)
+    if (this.#running.size === 0) for (const resolve of this.#idleWaiters.splice(0)) resolve()
+    else if (!this.#owner.isOver) this.#onStepEnd?.()
+  }
+
+  /** Starts a sleep or a wait for a signal. */
+  #wait(name: string, parseWait: () => Wait): Promise<unknown> {
+    return this.#trackWait(name, async (use, onOpen) => {
+      const wait = parseWait()
+      const isLoadNeeded = wait.kind === 'signal' || 'until' in wait.waitEnd
+      const earlier = await this.#lookUpStep(wait.name, wait.kind, isLoadNeeded)
+      const isEvent = wait.signal === name && isEventSignal(name)
+      if (earlier?.end && isEvent) discardLateEvent(this.#checkpoints, name)
+      if (earlier?.end) return this.#checkpoints.deliverStored(earlier.end)
+      const history = { isResumed: earlier !== null, isStoredAsLost: earlier?.isLost === true }
+      // The checkpoints that are given to a rehearsal have no deadlines.
+      const started = (earlier?.begin?.head.until ?? earlier?.begin?.head.spanMs) === undefined ? null : earlier
+      const openWait = { name: wait.name, signal: wait.signal, ...this.#beginWait(wait, started), ...history, use }
+      onOpen(openWait)
+      return isEvent ? this.#openEventWait(wait, openWait) : this.#openWait(wait, openWait)
+    })
+  }
+
+  /** No other wait ends until this one is open, because a stored event may have won their race. */
+  async #openEventWait(wait: Wait, openWait: OpenWait): Promise<unknown> {
+    const checkpoints = this.#checkpoints
+    const until = openWait.until ?? Math.ceil(checkpoints.time.storeAt(openWait.endsAt))
+    openWait.event = new EventWait(checkpoints, wait.name, until)
+    const opening = openWait.event.subscribe().then(() => {
+      if (this.#owner.isOver) return { result: neverSettles() }
+      const result = this.#requireRunnable() ?? this.#openWait(wait, openWait)
+      result.catch(() => undefined)
+      // Wrapped, because the wait cannot end until this promise has settled.
+      return { result }
+    })
+    return (await checkpoints.holdResults(opening)).result
+  }
+
+  /** The returned promise reports to the call's latest wait when the handler awaits it. */
+  #trackWait(
+    name: string,
+    call: (use: WaitUse, onOpen: (wait: OpenWait) => void) => Promise<unknown>,
+    onInterest: (interest: Interest) => void = this.unawaited.add(name),
+  ): Promise<unknown> {
+    let openWait: OpenWait | null = null
+    const use: WaitUse = { interest: 'none', awaitedAt: -1, isReused: false }
+    const onOpen = (wait: OpenWait): void => {
+      openWait = wait
+    }
+    const result = this.#trackCall(name, () => call(use, onOpen))
+    return Awaited.of(tagWithStep(name, result), (interest, isNew) => {
+      onInterest(interest)
+      use.isReused ||= use.interest === 'lost' && interest !== 'lost'
+      use.interest = interest
+      if (isNew) use.awaitedAt = this.#suspender.returnedCalls
+      if (openWait !== null) this.#waits.changed(openWait)
+    })
+  }
+
+  /** Returns when the wait ends. The first run that reaches the wait stores its start. */
+  #beginWait(
+    { name, kind, waitEnd, signal }: Wait,
+    earlier: NamedCheckpoints | null,
+  ): Pick<OpenWait, 'endsAt' | 'until'> {
+    const endingAt = (until: number) => ({ endsAt: this.#checkpoints.time.monotonicAt(until), until })
+    const begin = earlier?.begin ?? null
+    if (begin?.head.isReopened) return endingAt(this.#checkpoints.time.seenMs)
+    // A duration that began while the store's clock was ahead begins again.
+    const horizon = clockHorizon(this.#checkpoints.time.seenMs, this.#owner.env.clock)
+    const isRestarted = begin?.head.spanMs !== undefined && begin.step.at > horizon
+    // @guard step-wait-keeps-its-start
+    if (begin !== null && !isRestarted) return endingAt(endOf(begin.step, begin.head))
+    const now = this.#owner.env.clock.monotonic()
+    const signalField = signal === null || signal === name ? {} : { signal }
+    this.#checkpoints.recordWaitStart({ name, kind, outcome: 'open', durationMs: null, ...waitEnd, ...signalField })
+    return 'until' in waitEnd ? endingAt(waitEnd.until) : { endsAt: now + waitEnd.spanMs, until: null }
+  }
+
+  #openWait({ name, kind }: Wait, openWait: OpenWait): Promise<unknown> {
+    const { clock } = this.#owner.env
+    const startedAt = clock.monotonic()
+    return this.#waits.open(openWait, async (signal) => {
+      if (this.#isInterrupted) await this.#requireRunnable()
+      if (openWait.signal !== null && isCallbackName(openWait.signal))
+        return this.#callbacks.finish(name, openWait.signal, signal)
+      const isTimedOut = kind === 'signal' && signal?.name !== openWait.signal
+      // The start was stored with some later write, so the duration cannot be derived from the times of the two
+      // checkpoints.
+      const durationMs = openWait.isResumed ? null : Math.round(clock.monotonic() - startedAt)
+      const head = { name, kind, outcome: isTimedOut ? 'timed_out' : 'done', durationMs } as const
+      return this.#checkpoints.record(
+        head,
+        signal?.value ?? '',
+        signal?.number === UNSTORED_SIGNAL ? undefined : signal?.number,
+      )
+    })
+  }
+
+  /**
+   * Counts a call as pending until it returns. After a suspension or release, the handler's pending calls never return.
+   */
+  async #trackCall(name: string, call: () => Promise<unknown>): Promise<unknown> {
+    const position = this.#patches?.onCalled(name) ?? 0
+    this.#suspender.onCalled(name)
+    this.#addCallEvent(name, false)
+    try {
+      return await call()
+    } catch (error) {
+      const { abortedBy, isOver } = this.#owner
+      const willResume = abortedBy?.code === 'SUSPENDED' || abortedBy?.code === 'SHUTTING_DOWN'
+      if (isOver && willResume) await neverSettles()
+      throw error
+    } finally {
+      this.#patches?.onReturned(name, position)
+      this.#suspender.onReturned(name)
+      this.#addCallEvent(name, true)
+      this.#progress?.onReturned(name)
+      this.#suspender.checkIdle()
+    }
+  }
+
+  #addCallEvent(name: string, hasReturned: boolean): void {
+    const { job, isOver, updates, activity } = this.#owner
+    activity?.touch()
+    if (job.resumed !== true || isOver) return
+    this.callEvents.push({ name, hasReturned })
+    updates.output?.onCallEvent()
+  }
+
+  /** Releases the job as soon as no step is running. Called instead of starting a step while the worker is stopping. */
+  async #release(): Promise<never> {
+    if (this.#running.size > 0) await new Promise<void>((resolve) => this.#idleWaiters.push(resolve))
+    this.#suspender.release()
+    return neverSettles()
+  }
+
+  /** Waits for the running steps of a failed handler, and then for the enqueues that they have started. */
+  drainSteps(failure: Failure): Promise<unknown> | null {
+    this.failure = failure
+    const enqueuesSettled = () => this.#receipts.settled()
+    return this.#drain()?.then(enqueuesSettled) ?? enqueuesSettled()
+  }
+
+  #drain(): Promise<void> | null {
+    if (this.#running.size === 0) return null
+    const { env, job } = this.#owner
+    const running = [...this.#running].flatMap(([name, call]) => (this.unawaited.lost.has(name) ? [] : call))
+    const isBounded = Boolean(job.timeoutMs) || running.every((call) => call instanceof StepCall && call.hasTimeout)
+    return new Promise((resolve) => {
+      if (!isBounded) this.#drainTimer = env.timers.set(resolve, DRAIN_MS)
+      this.#idleWaiters.push(resolve)
+      // The handler has given up on the losers of a race, so they get only the usual grace period.
+      this.#onStepEnd = () => {
+        if (![...this.#running.keys()].every((name) => this.unawaited.lost.has(name))) return
+        env.timers.clear(this.#drainTimer)
+        this.#drainTimer = env.timers.set(resolve, env.killGraceMs)
+      }
+      this.#onStepEnd()
+    })
+  }
+
+  /** A step whose name has changed has run twice. One removed and one added step look the same, so this only warns. */
+  #warnOfUnmatchedSteps(): void {
+    const { cache } = this.#checkpoints
+    if (!cache.isReplaying || !cache.hasNewNames) return
+    const steps = cache.unreadResults().flatMap(({ name }) => (isPatchMarker(name) ? [] : name))
+    if (steps.length === 0) return
+    const { env, job } = this.#owner
+    env.warn(
+      { code: 'STEPS_UNMATCHED', job_id: job.id, type: job.type, steps: steps.slice(0, LOGGED_NAMES_MAX) },
+      'a resumed job never asked for the results of these steps, and ran steps with new names. If the steps were renamed, or their names contain a time or a random value, they have run twice',
+    )
+  }
+
+  attemptEnded(hasReturned: boolean): void {
+    this.#waits.storeLosses(true)
+    if (this.callEvents.length === 0) this.#progress?.flushIfUndecided()
+    const { env, job, abortedBy, updates } = this.#owner
+    if (hasReturned) this.#receipts.clear()
+    else void this.#receipts.flush()
+    if (!hasReturned) this.#suspender.takes?.discardUsedTickets()
+    // Checkpoint numbers are known only after a read, and a run that has reported nothing changes nothing.
+    const isNumbered = job.resumed !== true || this.#checkpoints.isLoaded
+    if (this.resumePoint?.isShutdown === true && updates.reported !== null && isNumbered)
+      void this.#checkpoints.writeBookkeeping(SHUTDOWN_HEAD, '[]')
+    this.#waits.clear()
+    for (const notify of this.#attemptEndListeners.splice(0)) notify()
+    this.#suspender.stop()
+    env.timers.clear(this.#drainTimer)
+    if (hasReturned) this.#warnOfUnmatchedSteps()
+    this.#patches?.attemptEnded()
+    const unawaited = hasReturned ? this.unawaited.names : []
+    if (unawaited.length > 0)
+      env.warn(
+        { code: 'STEPS_NOT_AWAITED', job_id: job.id, type: job.type, steps: unawaited },
+        'a handler returned without awaiting these steps or waits: the job is completed, although they failed or may be unfinished',
+      )
+    // Steps that wait for a limit never continue, and the abort of the attempt reaches their signals.
+    if (this.#running.size === 0 || this.#suspender.takes?.hasSuspended === true) return
+    const names = [...this.#running.keys()].filter((name) => !unawaited.includes(name))
+    const reason = abortedBy ?? abortReason('LEASE_LOST', 'the handler finished before this step did', job.id)
+    for (const call of this.#running.values()) call.stop(reason)
+    this.#owner.env.onOutlived(this.#owner.job, 'a step was still running when its attempt ended', hasReturned)
+    if (names.length === 0) return
+    env.warn(
+      { code: 'STEPS_LEFT', job_id: job.id, type: job.type, steps: names.slice(0, LOGGED_NAMES_MAX) },
+      'a handler finished while its steps were still running',
+    )
+  }
+}

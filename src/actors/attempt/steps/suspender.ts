@@ -1,0 +1,166 @@
+/**
+ * Decides when a run of a handler gives up its worker slot, and records where the next run continues. A job is
+ * suspended when its handler is waiting only for sleeps, signals and sub-jobs. It is released when the worker stops.
+ */
+
+import type { TimerHandle } from '../../../core/clock.ts'
+import type { HoldfastError } from '../../../core/errors.ts'
+import { type ResumePoint, resumePointOf } from '../../../rules/steps/resume-point.ts'
+import { abortReason } from '../abort-reason.ts'
+import type { Suspension } from '../attempt.ts'
+import type { AttemptOwner } from '../attempt-owner.ts'
+import type { Checkpoints } from './checkpoints.ts'
+import type { LimitTakes } from './limit-takes.ts'
+import { isActive, type StepWaits } from './step-waits.ts'
+
+/** A wait that ends within this time keeps its worker slot instead of suspending the job. */
+const WAIT_IN_SLOT_MS = 1_000
+/**
+ * A wait that was awaited before the last result may have lost a race against a promise that Holdfast cannot see, and
+ * the handler may be busy outside any step. Such a wait suspends the job only after the handler has been inactive for
+ * this long.
+ */
+const QUIET_MS = 10_000
+/** Replaces QUIET_MS while the handler awaits sub-jobs, which may need the slot that it holds. */
+const SUB_JOBS_QUIET_MS = 100
+
+export class Suspender {
+  /** Set if the job was suspended, or released between steps. */
+  resumePoint: ResumePoint | null = null
+  /** Null until the handler calls `ctx.take`. */
+  takes: LimitTakes | null = null
+  readonly #owner: AttemptOwner
+  /** The number of calls that have not returned to the handler yet. */
+  #pendingCalls = 0
+  /** Their names. A call after an abort is left out, because the code before it may have been cut short. */
+  readonly #pendingNames = new Set<string>()
+  /** True if a shutdown has interrupted a step, or code between steps. The next run then repeats that work. */
+  wasCutShort = false
+  #hasReturnedSinceAbort = false
+  /** The number of calls that have returned, and the time of the handler's last call or result. */
+  returnedCalls = 0
+  #activeAt = 0
+  #isChecking = false
+  #hasChanged = false
+  #quietTimer: TimerHandle = null
+
+  constructor(
+    private readonly checkpoints: Checkpoints,
+    private readonly waits: StepWaits,
+    private readonly hasHandlerFailed: () => boolean,
+  ) {
+    this.#owner = checkpoints.owner
+  }
+
+  /** True if a call is pending, other than a wait that the handler does not await. */
+  get hasAwaitedCalls(): boolean {
+    return this.#pendingCalls > this.waits.list.filter((wait) => !isActive(wait)).length
+  }
+
+  onCalled(name: string): void {
+    this.#pendingCalls += 1
+    if (this.#owner.abortedBy === null) this.#pendingNames.add(name)
+    // Unless a call has returned since the abort, the abort may have interrupted the code before this call.
+    else this.wasCutShort ||= !this.#hasReturnedSinceAbort
+    this.#activeAt = this.#owner.env.clock.monotonic()
+  }
+
+  onReturned(name: string): void {
+    this.#pendingCalls -= 1
+    this.returnedCalls += 1
+    this.#pendingNames.delete(name)
+    this.#hasReturnedSinceAbort = this.#owner.abortedBy !== null
+    this.#activeAt = this.#owner.env.clock.monotonic()
+  }
+
+  /** Suspends the job if only waits are left, after a tick of the handler's event loop in which nothing has changed. */
+  checkIdle(): void {
+    this.#hasChanged = true
+    if (this.#isChecking || (this.waits.size === 0 && this.takes?.isPending !== true)) return
+    this.#isChecking = true
+    this.#hasChanged = false
+    void this.checkpoints.order.whenEmpty().then(() => {
+      this.#isChecking = false
+      this.waits.storeLosses(false)
+      if (this.#hasChanged) this.checkIdle()
+      else this.#suspendIfIdle()
+    })
+  }
+
+  #suspendIfIdle(): void {
+    if (this.hasHandlerFailed()) return
+    const { isOver, abortedBy, env, job } = this.#owner
+    if (isOver || abortedBy !== null || this.waits.isDeciding) return
+    if (this.#pendingCalls > this.waits.size + (this.takes?.blockedSteps ?? 0)) return
+    if (this.takes?.isPending === true) {
+      this.#suspendForLimit(this.takes)
+      return
+    }
+    const waits = this.waits.list.filter(isActive)
+    // The ack reports every signal that was read as seen, so a signal that can end a wait would not wake the job.
+    if (waits.length === 0 || this.waits.endReadyWaits()) return
+    const now = env.clock.monotonic()
+    const delayMs = Math.min(...waits.map(({ endsAt }) => endsAt)) - now
+    if (delayMs <= WAIT_IN_SLOT_MS) return
+    const isAwaitedSinceLastResult = waits.some(({ use }) => use.awaitedAt === this.returnedCalls)
+    const awaitsSubJobs = waits.some(({ invoke }) => invoke !== undefined)
+    const quietMs = isAwaitedSinceLastResult ? 0 : awaitsSubJobs ? SUB_JOBS_QUIET_MS : QUIET_MS
+    if (now - this.#activeAt < quietMs) {
+      this.#recheckIn(this.#activeAt + quietMs - now)
+      return
+    }
+    const awaits = waits.flatMap(({ signal }) => (signal === null ? [] : [signal]))
+    const reason = abortReason('SUSPENDED', 'the job is suspended and will resume in a later run', job.id)
+    this.#suspend(reason, {
+      kind: 'wait',
+      delayMs: Math.ceil(delayMs),
+      awaits,
+      signalsSeen: this.checkpoints.signalCount,
+    })
+  }
+
+  /** Releases the job like a snooze. A `wait` would reset its attempts, and a failing job would then retry forever. */
+  #suspendForLimit(takes: LimitTakes): void {
+    if (this.waits.endReadyWaits()) return
+    const delayMs = takes.prepareSuspension(Math.min(...this.waits.list.filter(isActive).map(({ endsAt }) => endsAt)))
+    if (delayMs === null) return
+    const reason = abortReason(
+      'SUSPENDED',
+      'the job waits for a limit and will resume in a later run',
+      this.#owner.job.id,
+    )
+    takes.hasSuspended = true
+    this.#owner.abort(reason, { kind: 'release', delayMs })
+  }
+
+  /** Ends the attempt at a point from which the next run continues. */
+  #suspend(reason: HoldfastError, suspension: Suspension): void {
+    const { order, cache } = this.checkpoints
+    const point = resumePointOf(order.highest, this.#pendingNames, cache.unreadResults())
+    this.resumePoint = suspension.kind === 'release' ? { ...point, isShutdown: true } : point
+    this.#owner.abort(reason, suspension)
+    // The owner ignores a suspension while its middleware is finishing.
+    if (!this.#owner.isOver) this.resumePoint = null
+  }
+
+  #recheckIn(ms: number): void {
+    const { timers } = this.#owner.env
+    timers.clear(this.#quietTimer)
+    this.#quietTimer = timers.set(() => this.#suspendIfIdle(), ms, true)
+  }
+
+  /** Releases the job because the worker is stopping. No step may be running. */
+  release(): void {
+    const { job, isOver } = this.#owner
+    const reason = abortReason('SHUTTING_DOWN', 'the worker is stopping', job.id)
+    // Without a checkpoint, the next run repeats everything and can start a new attempt.
+    const hasCheckpoints = job.resumed === true || this.checkpoints.cache.last > 0
+    if (hasCheckpoints && !this.wasCutShort && !isOver) this.#suspend(reason, { kind: 'release' })
+    else this.#owner.abort(reason, { kind: 'release' })
+  }
+
+  stop(): void {
+    this.takes?.stop()
+    this.#owner.env.timers.clear(this.#quietTimer)
+  }
+}

@@ -1,0 +1,39 @@
+/** Explains the link between a failed job and its hook job, in both directions. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import { BEFORE_HOOK_TRIGGERS, findDueHook, HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, hookNameFor } from '../../core/hooks.ts'
+import type { HookName, JobId, JobRecord, JobState } from '../../core/job.ts'
+
+/** The hook job of a job that was dead-lettered or cancelled. */
+export interface HookStatus {
+  /** The hook that applies to the failed job. */
+  readonly hook: HookName
+  /** The id of the hook job. It is known before the hook job is enqueued. */
+  readonly id: JobId
+  /** The type of the hook job. */
+  readonly type: string
+  /** The state of the hook job. `pending` means that it is not enqueued yet, and null that it is no longer stored. */
+  readonly state: JobState | 'pending' | null
+}
+
+/** Returns null if the job has not failed, or has no hook for its state. */
+export async function readHookStatus(job: StoredJob, backend: BackendActor): Promise<HookStatus | null> {
+  if (hookNameFor(job.state) === null) return null
+  // The triggers are read first, so that a hook job that is enqueued in between is not reported as deleted.
+  const { jobs } = await backend.ask('job.get', { ids: [job.id], childrenAfter: BEFORE_HOOK_TRIGGERS })
+  const triggerIds = jobs[0]?.children?.ids ?? []
+  const due = findDueHook({ ...job, children: { ids: triggerIds } })
+  if (due === null) return null
+  const isPending = triggerIds.includes(HOOK_TRIGGER) && !triggerIds.includes(HOOK_ENQUEUED_MARKER)
+  const { states } = await backend.ask('job.states', { ids: [due.id] })
+  return { hook: due.name, id: due.id, type: due.settings.type, state: states[0] ?? (isPending ? 'pending' : null) }
+}
+
+/** Returns the part of the summary about hooks. Empty for a job that neither is nor has a hook job. */
+export function describeHooks({ hookOf }: JobRecord, status: HookStatus | undefined): string {
+  const cause = hookOf === undefined ? '' : `; it is the ${hookOf.hook} hook of ${hookOf.id}`
+  if (status === undefined) return cause
+  const { hook, id, type, state } = status
+  if (state === 'pending') return `${cause}; its ${hook} hook '${type}' is not enqueued yet`
+  return `${cause}; its ${hook} hook '${type}' is job ${id} (${state ?? 'no longer stored'})`
+}

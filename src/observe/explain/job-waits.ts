@@ -1,0 +1,48 @@
+/** Derives what a job waits for from its record, so that a list does not have to read checkpoints. */
+import type { StoredJob } from '../../backends/protocol/index.ts'
+import { isApprovalSignal } from '../../core/approvals.ts'
+import { invalidArgument } from '../../core/errors.ts'
+import { addressInSignal, isEventSignal } from '../../core/event-names.ts'
+import { type JobState, type JobWait, WAIT_KINDS, type WaitKind } from '../../core/job.ts'
+import { show } from '../../core/options/config.ts'
+import { originOf } from '../../core/origin.ts'
+import { isCallbackName, nameInMarker } from '../../rules/steps/markers.ts'
+import { SUB_JOBS_SIGNAL_PREFIX } from '../../rules/steps/sub-jobs.ts'
+
+const NAMES_MAX = 10
+
+export function waitsOf(job: StoredJob): readonly JobWait[] | undefined {
+  const { state, awaits = [] } = job
+  if (state === 'waiting') {
+    const hasPredecessor = (job.sequence ?? job.followUpOf ?? originOf(job.metadata)?.invokedBy) !== undefined
+    return [{ kind: hasPredecessor ? 'turn' : 'parent' }]
+  }
+  if (state !== 'scheduled') return undefined
+  if (awaits.length === 0) return [{ kind: job.leaseEpoch === null ? 'start_time' : 'sleep' }]
+  return WAIT_KINDS.flatMap((kind): readonly JobWait[] => {
+    const names = [...new Set(awaits.filter((signal) => kindOfSignal(signal) === kind))].slice(0, NAMES_MAX)
+    if (names.length === 0) return []
+    if (kind === 'event') return [{ kind, names: names.map(addressInSignal) }]
+    if (kind === 'callback') return [{ kind, names: names.map(callbackName) }]
+    return [kind === 'signal' ? { kind, names } : { kind }]
+  })
+}
+
+function kindOfSignal(signal: string): WaitKind {
+  if (isApprovalSignal(signal)) return 'approval'
+  if (isEventSignal(signal)) return 'event'
+  if (isCallbackName(signal)) return 'callback'
+  return signal.startsWith(SUB_JOBS_SIGNAL_PREFIX) ? 'sub_job' : 'signal'
+}
+
+/** The signal of a callback ends with the ULID of its job. */
+const callbackName = (signal: string): string => nameInMarker(signal.slice(0, signal.lastIndexOf('/')))
+
+export const stateOfWait = (kind: WaitKind): JobState =>
+  kind === 'parent' || kind === 'turn' ? 'waiting' : 'scheduled'
+
+export function parseWaitKind(value: unknown): WaitKind {
+  const kind = WAIT_KINDS.find((each) => each === value)
+  if (kind !== undefined) return kind
+  throw invalidArgument('waitingFor', `expected one of ${WAIT_KINDS.join(', ')}; got ${show(value)}`)
+}

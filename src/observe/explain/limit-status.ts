@@ -1,0 +1,109 @@
+/** Reports the use of named limits, and the limit that a job waits for. */
+
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
+import {
+  dropExpiredGrants,
+  estimateGrant,
+  hasWaiters,
+  type LimitState,
+  latestWindows,
+  limitStateAt,
+  parseLimitState,
+  spanOf,
+  sumOf,
+  usedIn,
+} from '../../backends/shared/limit-record.ts'
+import { splitLimitId } from '../../definitions/named-limit.ts'
+import { headOf } from '../../rules/steps/checkpoint.ts'
+import { formatDuration, formatNumber, pluralize } from './wording.ts'
+
+const LISTED_KEYS_MAX = 200
+
+/** The current use of one key of a named limit. */
+export interface LimitUsage {
+  /** The name of the limit. */
+  readonly name: string
+  /** The key, or null for the takes without one. */
+  readonly key: string | null
+  /** The units that count in each window, with the numbers of the latest call. */
+  readonly windows: readonly { readonly limit: number; readonly perMs: number; readonly used: number }[]
+  /** The total cost of the takes that wait. A cancelled job counts until it nears the front. */
+  readonly waiting: number
+  /** The end of the pause in epoch milliseconds, or null if the key is not paused. */
+  readonly pausedUntil: number | null
+}
+
+/** Release 0.9.0 counts its own waiters. A job that both releases have run is in both counts. */
+function waitingIn({ at, list, lists, abandonedAt }: LimitState): number {
+  const old = at >= abandonedAt ? 0 : sumOf(lists, ({ joined, left }) => joined - left)
+  return Math.max(
+    old,
+    sumOf(list?.groups ?? [], ({ waiting, woken }) => waiting + woken),
+  )
+}
+
+function usageOf(state: LimitState): Omit<LimitUsage, 'name' | 'key'> {
+  dropExpiredGrants(state)
+  return {
+    windows: state.windows.map((window) => ({ limit: window.limit, perMs: window.perMs, used: usedIn(window) })),
+    waiting: waitingIn(state),
+    pausedUntil: state.pausedUntil > state.at ? state.pausedUntil - state.offsetMs : null,
+  }
+}
+
+/** A store may retain an idle record until a new key deletes it. */
+function isIdle(state: LimitState, nowMs: number): boolean {
+  const busyUntil = Math.max(state.at, state.pausedUntil, state.lists.length > 0 ? state.abandonedAt : 0)
+  const idleAt = busyUntil + Math.max(...state.windows.map(spanOf)) - state.offsetMs
+  return !hasWaiters(state) && Math.ceil(idleAt / 60_000) * 60_000 <= nowMs
+}
+
+/** Reads the key `id`. With null, reads the keys that have waiters or a pause, and then those in use the longest. */
+export async function readLimitUsage(backend: Pick<BackendActor, 'ask'>, id: string | null): Promise<LimitUsage[]> {
+  const { records, nowMs } = await backend.ask('limit.list', { id, limit: LISTED_KEYS_MAX })
+  return records
+    .filter(({ state }) => !isIdle(parseLimitState(state), nowMs))
+    .map((record) => ({ ...splitLimitId(record.id), ...usageOf(limitStateAt(record.state, nowMs)) }))
+}
+
+/** The named limit that a suspended job waits for. */
+export interface LimitWait extends Omit<LimitUsage, 'key'> {
+  /** The units that the job wants to take. */
+  readonly cost: number
+  /** When the job is expected to continue, in epoch milliseconds. Later jobs with a higher priority can delay it. */
+  readonly estimatedStartAt: number
+}
+
+/** Omits the key, which may come from an input that the reader is not allowed to see. */
+export async function readLimitWait(
+  { state, leaseEpoch, runAt }: Pick<StoredJob, 'state' | 'leaseEpoch' | 'runAt'>,
+  steps: readonly StoredCheckpoint[],
+  backend: Pick<BackendActor, 'ask'>,
+): Promise<LimitWait | null> {
+  const head = state === 'scheduled' ? steps.map(headOf).findLast(({ limitWait }) => limitWait) : undefined
+  if (head?.limitWait === undefined || head.leaseEpoch !== leaseEpoch) return null
+  const { id, cost, rank } = head.limitWait
+  const { records, nowMs } = await backend.ask('limit.list', { id, limit: 1 })
+  const limit = limitStateAt(records[0]?.state ?? null, nowMs)
+  const usage = usageOf(limit)
+  // A job that is not in the list continues at its own time.
+  const estimatedStartAt =
+    rank !== undefined && hasWaiters(limit)
+      ? estimateGrant(limit, latestWindows(limit), { rank, cost }, limit.settledPercent) - limit.offsetMs
+      : Math.max(runAt, usage.pausedUntil ?? 0)
+  return { name: splitLimitId(id).name, cost, ...usage, estimatedStartAt }
+}
+
+export function describeLimitWait(wait: LimitWait, nowMs: number): string {
+  const { name, cost, windows, waiting, pausedUntil, estimatedStartAt } = wait
+  const startsIn = formatDuration(Math.max(0, estimatedStartAt - nowMs))
+  const facts = [
+    ...(pausedUntil === null ? [] : [`paused for another ${formatDuration(pausedUntil - nowMs)}`]),
+    ...windows.map(
+      ({ used, limit, perMs }) => `${formatNumber(used)} of ${formatNumber(limit)} per ${formatDuration(perMs)} used`,
+    ),
+    `${formatNumber(waiting)} waiting`,
+  ]
+  return `waiting for ${pluralize(cost, 'unit')} of the limit '${name}' (${facts.join(', ')}); continues in about ${startsIn}`
+}

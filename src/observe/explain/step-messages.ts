@@ -1,0 +1,96 @@
+/** Builds the parts of an explanation that describe steps, waits and signals. */
+import { isApprovalSignal, isChatApproval, toolOfApproval } from '../../core/approvals.ts'
+import { addressInSignal, isEventSignal, splitAddress } from '../../core/event-names.ts'
+import type { JobRecord } from '../../core/job.ts'
+import { nearest } from '../../core/options/nearest.ts'
+import { shellWord } from '../../core/options/shell-word.ts'
+import { stepFailedPrefix } from '../../rules/steps/checkpoint.ts'
+import type { HookStatus } from './hook-status.ts'
+import { awaitedSignals, type StepStanding } from './step-status.ts'
+import { firstLine, formatDuration, listNames, pluralize } from './wording.ts'
+
+/** The summary is one line, so it lists few names. */
+const NAMES_MAX = 3
+
+const awaitedEvents = (steps: StepStanding): readonly ReturnType<typeof splitAddress>[] =>
+  awaitedSignals(steps).filter(isEventSignal).map(addressInSignal).map(splitAddress)
+
+/** Describes what a suspended job is waiting for. Returns null if the job is not suspended. */
+export function waitText({ runAt }: JobRecord, steps: StepStanding | undefined, nowMs: number): string | null {
+  const firstWait = steps?.waits.find(({ signal }) => signal !== null) ?? steps?.waits[0]
+  if (steps === undefined || firstWait === undefined) return null
+  const signals = awaitedSignals(steps).flatMap((name) =>
+    isApprovalSignal(name) || isEventSignal(name) ? [] : `'${name}'`,
+  )
+  const tools = steps.waits.flatMap(({ name, signal }) => (isApprovalSignal(signal) ? `'${toolOfApproval(name)}'` : []))
+  const keyed = awaitedEvents(steps).map(([name, key]) => `'${name}' with the key '${key}'`)
+  const events = [
+    keyed.length > 0 && `the event ${listNames(keyed, ' or ', NAMES_MAX)}`,
+    tools.length > 0 && `approval to call the tool ${listNames(tools, ' and ', NAMES_MAX)}`,
+    signals.length > 0 && `the signal ${listNames(signals, ' or ', NAMES_MAX)}`,
+  ].filter(Boolean)
+  const activity = events.length === 0 ? `sleeping in '${firstWait.name}'` : `waiting for ${events.join(' or ')}`
+  const until = new Date(runAt).toISOString().replace(/\.\d+/, '')
+  return `${activity} (${formatDuration(Math.max(0, nowMs - firstWait.since))} so far), until ${until} at the latest`
+}
+
+/** The first line of the error from the step that dead-lettered the job. */
+export const fatalReason = ({ lastFailure }: JobRecord, name: string): string =>
+  firstLine(lastFailure?.message.slice(stepFailedPrefix(name).length) ?? '')
+
+/** Returns null unless a step failure dead-lettered the job. */
+export function fatalText(job: JobRecord, steps: StepStanding | undefined): string | null {
+  if (steps?.fatal == null) return null
+  const { name, tries } = steps.fatal
+  return `dead-lettered: step '${name}' failed${(tries ?? 1) > 1 ? ` ${tries} times` : ''}: ${fatalReason(job, name)}`
+}
+
+/** The text about steps that is appended to the summary in every state. */
+export function stepsText(steps: StepStanding | undefined, nowMs: number): string {
+  if (steps === undefined) return ''
+  const running = steps.running.map(({ name, since }) => `'${name}' for ${formatDuration(Math.max(0, nowMs - since))}`)
+  const unawaited = steps.unawaited.map(({ name, count }) => `${pluralize(count, 'signal')} '${name}'`)
+  return [
+    running.length > 0 ? `; running ${listNames(running, ', ', NAMES_MAX)}` : '',
+    steps.done > 0 ? `; ${pluralize(steps.done, 'step')} done` : '',
+    unawaited.length > 0 ? `; ${listNames(unawaited, ', ', NAMES_MAX)} received but not awaited` : '',
+  ].join('')
+}
+
+/** `defaultAdvice` is the advice that the job would get if it had no steps. */
+export function stepAdvice(
+  job: JobRecord,
+  { steps, hookJob }: { readonly steps?: StepStanding; readonly hookJob?: HookStatus },
+  defaultAdvice: string | null,
+): string | null {
+  if (steps === undefined) return defaultAdvice
+  const { id, state } = job
+  if (state === 'dlq' && hookJob !== undefined && (steps.done > 0 || steps.failedSubJob !== undefined)) {
+    const subJob = steps.failedSubJob?.id
+    const check = subJob === undefined ? '' : `Check why the sub-job ${subJob} failed (holdfast explain ${subJob}). `
+    return `${check}Fix the cause, then replay all steps (holdfast replay ${id}). Skip the completed steps only if the ${hookJob.hook} hook does not undo them.`
+  }
+  if (steps.fatal !== null)
+    return `Fix the cause, then replay the job from that step (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`
+  if (steps.failedSubJob !== undefined)
+    return `Check why the sub-job ${steps.failedSubJob.id} failed (holdfast explain ${steps.failedSubJob.id}). Fix the cause, then resume this job, which skips its completed steps and sub-jobs (holdfast replay ${id} --resume --reuse-keys).`
+  if (state === 'dlq' && steps.done > 0)
+    return `${defaultAdvice ?? ''} Resume the job to skip its completed steps (holdfast replay ${id} --resume --reuse-keys).`.trim()
+  const awaited = awaitedSignals(steps)
+  if (state !== 'scheduled' || awaited[0] === undefined) return defaultAdvice
+  const approval = awaited.find(isApprovalSignal)
+  if (approval !== undefined) {
+    const place = isChatApproval(job)
+      ? `this job's input (holdfast job ${id})`
+      : `the live output (holdfast watch ${id})`
+    return `Check the arguments of the call in ${place}, then approve or deny it (holdfast signal ${id} ${shellWord(approval)} '{"approved":true}'). Without an answer, the call is denied. ${defaultAdvice ?? ''}`.trim()
+  }
+  const [event] = awaitedEvents(steps)
+  if (event !== undefined)
+    return `Check that the sender uses the same key, or send the event (holdfast event ${event.map(shellWord).join(' ')} JSON). ${defaultAdvice ?? ''}`.trim()
+  const candidates = awaited.slice(0, NAMES_MAX)
+  const typo = steps.unawaited.slice(0, NAMES_MAX).find(({ name }) => nearest(name, candidates) !== null)
+  const signal = (typo && nearest(typo.name, candidates)) ?? awaited[0]
+  const hint = typo === undefined ? '' : `Was '${typo.name}' meant to be '${signal}'? `
+  return `${hint}Send the signal to resume the job (holdfast signal ${id} ${shellWord(signal)} JSON). ${defaultAdvice ?? ''}`.trim()
+}

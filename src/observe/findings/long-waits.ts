@@ -1,0 +1,112 @@
+/**
+ * Finds the waits that have an ordinary reason, but will not end soon: attempts that seem to hang, a rate limit with
+ * hours of backlog, and a sequence whose head has failed. The texts contain no keys or errors, so they need no redaction.
+ */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { QueueStats, RateLimit, SeriesBucket } from '../../backends/protocol/index.ts'
+import type { JobRecord } from '../../core/job.ts'
+import { quantileIn } from '../../core/series.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
+import type { ExplainReader } from '../explain/explain-context.ts'
+import { formatDuration, formatNumber, listNames, pluralize } from '../explain/wording.ts'
+import { type Finding, finding } from './finding.ts'
+import { GRACE_MS, hasOldJob, LONG_BACKLOG_MS } from './rules.ts'
+import { sumBuckets, typesFinishedSince } from './series-totals.ts'
+
+/** Longer than all retries of the default policy. */
+const STANDSTILL_MS = 300_000
+const SAMPLE = { type: null, limit: 50, cursor: null, isOldestFirst: true, timeLimitMs: 200 } as const
+const SEQUENCES_MAX = 5
+const NAMES_SHOWN = 3
+const CONCURRENT_READS = 10
+
+type LastHour = { readonly nowMs: number; readonly minutes: readonly SeriesBucket[] }
+
+export async function readLongWaits(
+  queues: readonly QueueStats[],
+  reader: ExplainReader,
+  lastHour: LastHour,
+): Promise<readonly Finding[]> {
+  const backlogs = queues.filter(hasOldJob)
+  const reads = [
+    () => readRateBacklogs(backlogs, reader.backend),
+    ...backlogs.map((stats) => () => readHangingAttempts(stats, reader, lastHour)),
+    ...queues
+      .filter(mayHaveBlockedSequence)
+      .map((stats) => () => readBlockedSequence(stats, reader.backend, lastHour.nowMs)),
+  ]
+  const findings: Finding[] = []
+  for (const batch of batchesOf(reads, CONCURRENT_READS))
+    findings.push(...(await Promise.all(batch.map((read) => read()))).flat())
+  return findings
+}
+
+/** A job with a timeout or with progress is expected to take long, and so is a type that has recently taken as long. */
+async function readHangingAttempts(
+  { queue, counts, oldestReadyMs }: QueueStats,
+  { backend, toRecord }: ExplainReader,
+  { nowMs, minutes }: LastHour,
+): Promise<readonly Finding[]> {
+  if (counts.running === 0 || (oldestReadyMs ?? 0) < STANDSTILL_MS) return []
+  if (typesFinishedSince(minutes, queue, nowMs - STANDSTILL_MS).size > 0) return []
+  const running = (await backend.ask('job.list', { ...SAMPLE, queue, states: ['running'] })).jobs.map(toRecord)
+  const runMs = ({ startedAt }: JobRecord): number => nowMs - (startedAt ?? nowMs)
+  const seemsToHang = (job: JobRecord): boolean => {
+    const attempts = sumBuckets(minutes, (point) => point.queue === queue && point.type === job.type)
+    const expectedMs = Math.max(STANDSTILL_MS, quantileIn(attempts, 'run', 1) ?? 0)
+    const isLeased = (job.leaseExpiresAt ?? 0) > nowMs
+    return isLeased && job.timeoutMs === null && job.progress == null && runMs(job) > expectedMs
+  }
+  const [oldest] = running
+  if (oldest === undefined || !running.every(seemsToHang)) return []
+  const types = listNames([...new Set(running.map(({ type }) => type))], ', ', NAMES_SHOWN)
+  const text = `${types} has run for ${formatDuration(runMs(oldest))} on ${oldest.workerId} without reporting progress, and may hang; the backlog waits behind ${pluralize(counts.running, 'running job')}`
+  return [{ ...finding('jobs_hanging', 'warn', text, queue), jobId: oldest.id }]
+}
+
+async function readRateBacklogs(backlogs: readonly QueueStats[], backend: BackendActor): Promise<readonly Finding[]> {
+  if (backlogs.length === 0) return []
+  const { policies, usage } = await backend.ask('queue.policy', {
+    changes: [],
+    usage: backlogs.map(({ queue }) => queue),
+  })
+  return backlogs.flatMap((stats) => {
+    const rate = policies.find(({ queue }) => queue === stats.queue)?.rate
+    return rate ? rateBacklog(stats, rate, usage.find(({ queue }) => queue === stats.queue)?.tokens ?? 0) : []
+  })
+}
+
+function rateBacklog({ queue, counts }: QueueStats, rate: RateLimit, tokens: number): readonly Finding[] {
+  const backlogMs = ((counts.queued - tokens) * rate.perMs) / rate.limit
+  if (backlogMs < LONG_BACKLOG_MS) return []
+  const text = `the backlog will take ${formatDuration(backlogMs)} or more at the rate limit of ${formatNumber(rate.limit)} per ${formatDuration(rate.perMs)}`
+  return [finding('rate_backlog', 'warn', text, queue)]
+}
+
+export const mayHaveBlockedSequence = ({ counts }: QueueStats): boolean =>
+  counts.waiting > 0 && counts.dlq + counts.retry_wait > 0
+
+/** Other sequences move on, so the jobs of a blocked one become the oldest waiting jobs of their queue. */
+async function readBlockedSequence(
+  { queue }: QueueStats,
+  backend: BackendActor,
+  nowMs: number,
+): Promise<readonly Finding[]> {
+  const { jobs } = await backend.ask('job.list', { ...SAMPLE, queue, states: ['waiting'] })
+  const seen = new Set<string>()
+  for (const { id, type, sequence: key, createdAt } of jobs) {
+    if (key === undefined || seen.has(key) || seen.size === SEQUENCES_MAX || nowMs - createdAt < GRACE_MS) continue
+    seen.add(key)
+    const { ids } = await backend.ask('sequence.get', { queue, key, id, limit: 1 })
+    const [head] = ids.length === 0 ? [] : (await backend.ask('job.get', { ids })).jobs
+    if (head == null) continue
+    const report = (level: Finding['level'], blocker: string): readonly Finding[] => {
+      const text = `${type} has waited ${formatDuration(nowMs - createdAt)}; its sequence is blocked by ${blocker}`
+      return [{ ...finding('sequence_blocked', level, text, queue), jobId: head.id }]
+    }
+    if (head.state === 'dlq') return report('bad', 'a dead letter')
+    if (head.state === 'retry_wait' && head.runAt > nowMs && head.runAt - head.updatedAt >= STANDSTILL_MS)
+      return report('warn', `a failed job that retries in ${formatDuration(head.runAt - nowMs)}`)
+  }
+  return []
+}

@@ -1,0 +1,370 @@
+/**
+ * Derives findings, the problems that need an operator's attention, from the state of queues, workers, topics and
+ * schedules.
+ */
+
+import {
+  KEY_WAITING_MAX,
+  type KeyUsage,
+  type Pause,
+  type QueuePolicy,
+  type SeriesBucket,
+} from '../../backends/protocol/index.ts'
+import type { JobState } from '../../core/job.ts'
+import { outcomeIn } from '../../core/series.ts'
+import { mayRun } from '../../core/worker-handlers.ts'
+import type { TopicInfo } from '../../definitions/topic.ts'
+import type { ScheduleInfo } from '../../rules/schedules/schedule-info.ts'
+import type { ListedWorker } from '../../worker/worker-list.ts'
+import { formatDuration, formatNumber, listNames } from '../explain/wording.ts'
+import { ADVICE, bySeverity, type Finding } from './finding.ts'
+import {
+  describeLoading,
+  describePaused,
+  GRACE_MS,
+  isAcceptingJobs,
+  isOverdue,
+  isSkipping,
+  LOADING_ADVICE,
+  LONG_WAIT_MS,
+  PAUSED_ADVICE,
+  partitionHealth,
+  pausedWorkers,
+  workersServing,
+} from './rules.ts'
+import { byQueue, failedCount, finishedCount, sumBuckets, sumByType, typesFinishedSince } from './series-totals.ts'
+import { problemFindings } from './worker-problems.ts'
+
+/** `isMore` means that the store stopped counting. */
+type Count = { readonly count: number; readonly isMore: boolean }
+
+/** The fields of the dashboard's queue row that the rules read. */
+interface QueueRow {
+  readonly queue: string
+  readonly counts: Readonly<Record<JobState, Count & { readonly replayed?: number }>>
+  readonly ready: Count
+  readonly oldestReadyMs: number | null
+  readonly policy: QueuePolicy
+  readonly workers: number
+  readonly slots: number
+  readonly isCrowdedOut: boolean
+  readonly growth: number | null
+}
+
+type PausedKeys = { readonly queue: string; readonly keys: readonly KeyUsage[]; readonly isPartial: boolean }
+
+export interface FindingInputs {
+  readonly nowMs: number
+  readonly queues: readonly QueueRow[]
+  readonly workers: readonly ListedWorker[]
+  /** Returns the number of running jobs that a worker has leased. */
+  readonly leasedBy: (worker: ListedWorker) => number
+  /** One bucket per minute for the last hour. */
+  readonly minutes: readonly SeriesBucket[]
+  readonly pausedKeys: readonly PausedKeys[]
+  readonly topics: readonly TopicInfo[]
+  readonly schedules: readonly ScheduleInfo[]
+  /** The findings of `dead-letters.ts`, `blocked-jobs.ts` and `stalled-jobs.ts`. */
+  readonly aboutJobs?: readonly Finding[]
+}
+
+/** A grace period, so that a restart or deployment is not reported as a missing worker. */
+const NO_WORKER_MS = 10_000
+const GROWING = { jobs: 100, perSecond: 0.2, oldestMs: 60_000 } as const
+const FAILING = { withinMs: 600_000, attempts: 10, share: 0.5 } as const
+
+/** Longer than the longest backoff of the default retry policy. */
+const RETRY_WINDOW_MS = 1_200_000
+
+const NAMES_SHOWN = 3
+
+/** A finding is left out if its queue has a finding of the other kind, which describes the same problem. */
+const COVERED_BY: Partial<Record<Finding['kind'], Finding['kind']>> = {
+  dead_letters: 'failing',
+  crowded_out: 'resource_shortage',
+  jobs_hanging: 'jobs_stalled',
+}
+
+/** Among findings of the same level, a higher `weight` (usually the number of affected jobs) is listed first. */
+type WeightedFinding = Omit<Finding, 'advice'> & { readonly weight: number; readonly advice?: string }
+
+export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
+  const series = byQueue(inputs.minutes)
+  const acrossQueues = failingAcrossQueues(
+    inputs.queues.map(({ queue }) => recentAttempts(series.get(queue) ?? [], inputs.nowMs)),
+  )
+  const findings: readonly WeightedFinding[] = [
+    ...inputs.queues.flatMap((row) => queueFindings(row, { ...inputs, minutes: series.get(row.queue) ?? [] })),
+    ...(acrossQueues.length > 0
+      ? acrossQueues
+      : inputs.queues.flatMap((row) => deadLetterFindings(row, series.get(row.queue) ?? [], inputs.nowMs))),
+    ...inputs.pausedKeys.flatMap((paused) => pausedKeyFindings(paused, inputs.nowMs)),
+    ...inputs.workers.flatMap((worker) => workerFindings(worker, inputs)),
+    ...problemFindings(inputs.workers).map((each) => ({ ...each, weight: 1 })),
+    ...inputs.topics.flatMap(topicFindings),
+    ...inputs.schedules.flatMap((schedule) => overdueSchedule(schedule, inputs)),
+    ...inputs.schedules.flatMap((schedule) => skippedTicks(schedule, inputs.nowMs)),
+    ...(inputs.aboutJobs ?? []).map((each) => ({ ...each, weight: 0 })),
+  ]
+  const isCovered = ({ kind, queue }: WeightedFinding): boolean =>
+    kind in COVERED_BY && findings.some((other) => other.kind === COVERED_BY[kind] && (other.queue ?? queue) === queue)
+  const hasBetterFinding = ({ kind, queue, jobId }: WeightedFinding): boolean =>
+    kind === 'jobs_stalled'
+      ? findings.some((other) => other.jobId === jobId && other.kind !== kind)
+      : kind === 'no_handler' &&
+        jobId !== undefined &&
+        findings.some((other) => other.kind === kind && other.queue === queue && other.jobId === undefined)
+  return findings
+    .filter((each) => !isCovered(each) && !hasBetterFinding(each))
+    .sort((a, b) => bySeverity(a, b) || b.weight - a.weight || (a.subject < b.subject ? -1 : 1))
+    .map(({ weight: _weight, ...finding }) => ({ ...finding, advice: finding.advice ?? ADVICE[finding.kind] }))
+}
+
+const jobCount = ({ count, isMore }: Count): string =>
+  `${formatNumber(count)}${isMore ? '+' : ''} ${count === 1 ? 'job' : 'jobs'}`
+const nameList = (names: readonly string[]): string => listNames(names, ', ', NAMES_SHOWN)
+const backlogText = ({ ready, oldestReadyMs }: Pick<QueueRow, 'ready' | 'oldestReadyMs'>): string =>
+  `${jobCount(ready)} ready, oldest ${formatDuration(oldestReadyMs ?? 0)}`
+
+export const countWaiting = (keys: readonly KeyUsage[], isPartial: boolean): Count => ({
+  count: keys.reduce((sum, { waiting }) => sum + waiting, 0),
+  isMore: isPartial || keys.some(({ waiting }) => waiting >= KEY_WAITING_MAX),
+})
+
+/** `inputs.minutes` must contain only this queue. If the queue cannot run at all, that is its only finding. */
+function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedFinding[] {
+  const { queue, counts, ready, policy, oldestReadyMs, workers } = row
+  const hasReady = ready.count > 0
+  const oldestMs = oldestReadyMs ?? 0
+  if (hasReady && policy.paused) return [pausedFinding(row, inputs.nowMs)]
+  if (hasReady && workers === 0) return oldestMs < NO_WORKER_MS ? [] : [noWorkerFinding(row, inputs.workers)]
+  if (!hasReady && workers === 0 && counts.retry_wait.count > 0 && !policy.paused)
+    return retriesWithoutWorker(row, inputs.workers)
+  if (hasReady && row.isCrowdedOut && typesFinishedSince(inputs.minutes, queue, inputs.nowMs - GRACE_MS).size === 0)
+    return [starvedFinding(row, inputs.workers)]
+  const isGrowing =
+    (row.growth ?? 0) >= GROWING.perSecond && ready.count >= GROWING.jobs && oldestMs >= GROWING.oldestMs
+  const growthRate = formatNumber(Number((row.growth ?? 0).toPrecision(2)))
+  const text = `backlog is growing by ${growthRate} jobs/s${concurrencyLimitText(row)}; ${backlogText(row)}`
+  const growing: WeightedFinding = { level: 'warn', kind: 'growing', subject: queue, queue, weight: ready.count, text }
+  return [
+    ...(isGrowing ? [growing] : []),
+    ...(hasReady ? missingHandlerFindings(row, inputs) : []),
+    ...failureFindings(row, inputs),
+  ]
+}
+
+function pauseText(pause: Pause | null | undefined, nowMs: number): string {
+  if (pause == null) return 'paused'
+  const by = pause.by ? ` by ${pause.by}` : ''
+  const reason = pause.reason ? `: “${pause.reason}”` : ''
+  const end = pause.until === undefined ? '' : `; resumes in ${formatDuration(Math.max(0, pause.until - nowMs))}`
+  return `paused for ${formatDuration(nowMs - pause.since)}${by}${reason}${end}`
+}
+
+const pauseLevel = (oldestReadyMs: number | null): Finding['level'] =>
+  (oldestReadyMs ?? 0) >= LONG_WAIT_MS ? 'bad' : 'warn'
+
+function pausedKeyFindings({ queue, keys, isPartial }: PausedKeys, nowMs: number): readonly WeightedFinding[] {
+  const [first] = keys
+  if (first === undefined) return []
+  const ready = countWaiting(keys, isPartial)
+  const oldestReadyMs = Math.max(...keys.map((usage) => usage.oldestReadyMs ?? 0))
+  const status =
+    keys.length === 1
+      ? `key ${first.key} has been ${pauseText(first.pause, nowMs)}`
+      : `keys ${nameList(keys.map(({ key }) => key))} are paused`
+  const text = `${status}; ${backlogText({ ready, oldestReadyMs })}`
+  const level = pauseLevel(oldestReadyMs)
+  return [{ level, kind: 'key_paused', subject: queue, queue, weight: ready.count, text }]
+}
+
+function pausedFinding(row: QueueRow, nowMs: number): WeightedFinding {
+  const { queue, policy, ready, oldestReadyMs } = row
+  const level = pauseLevel(oldestReadyMs)
+  const text = `${pauseText(policy.pause, nowMs)}; ${backlogText(row)}`
+  return { level, kind: 'paused', subject: queue, queue, weight: ready.count, text }
+}
+
+function starvedFinding(row: QueueRow, workers: readonly ListedWorker[]): WeightedFinding {
+  const { queue, slots, ready } = row
+  const hasFreeSlot = workersServing(queue, workers).some((worker) => worker.running < worker.concurrency)
+  const exhausted = hasFreeSlot ? 'the resources or the concurrency of its handlers' : `all ${slots} worker slots`
+  const text = `other queues are using ${exhausted}; ${backlogText(row)}`
+  return { level: 'warn', kind: 'crowded_out', subject: queue, queue, weight: ready.count, text }
+}
+
+/** Warns before the retries are due. Once they are due, they count as ready. */
+function retriesWithoutWorker(row: QueueRow, workers: readonly ListedWorker[]): readonly WeightedFinding[] {
+  const { retry_wait: failed } = row.counts
+  const queueWorker = workers.find((worker) => worker.queues.includes(row.queue))
+  if (queueWorker !== undefined && queueWorker.lastBeatMs < NO_WORKER_MS) return []
+  const finding = noWorkerFinding(row, workers, `${jobCount(failed)} waiting to retry`)
+  return [{ ...finding, level: 'warn', weight: failed.count }]
+}
+
+function noWorkerFinding(
+  { queue, ready }: QueueRow,
+  workers: readonly ListedWorker[],
+  pending = `${jobCount(ready)} ready`,
+): WeightedFinding {
+  const finding = { level: 'bad', kind: 'no_worker', subject: queue, queue, weight: ready.count } as const
+  const loading = workers.find(({ isLoading, queues }) => isLoading && queues.includes(queue))
+  if (loading !== undefined)
+    return { ...finding, text: `${describeLoading(loading)}; ${pending}`, advice: LOADING_ADVICE }
+  const paused = pausedWorkers(workers).filter(({ queues }) => queues.includes(queue))
+  if (paused.length > 0) return { ...finding, text: `${describePaused(paused)}; ${pending}`, advice: PAUSED_ADVICE }
+  const queueWorker = workers.find((worker) => worker.queues.includes(queue))
+  const text = `no live worker${queueWorker === undefined ? '' : `; ${describeInactiveWorker(queueWorker)}`}; ${pending}`
+  return { ...finding, text }
+}
+
+const describeInactiveWorker = ({ id, isAlive, lastBeatMs }: ListedWorker): string =>
+  isAlive ? `${id} is stopping` : `${id} sent its last heartbeat ${formatDuration(lastBeatMs)} ago`
+
+const concurrencyLimitText = ({ policy: { maxInFlight }, counts }: QueueRow): string =>
+  maxInFlight !== null && counts.running.count >= maxInFlight ? `, at its concurrency limit of ${maxInFlight}` : ''
+
+/**
+ * Reports job types that ran within the last hour but that no live worker handles now. The usual cause is a
+ * deployment that lacks the handler.
+ */
+function missingHandlerFindings({ queue, ready }: QueueRow, inputs: FindingInputs): readonly WeightedFinding[] {
+  const { workers, minutes } = inputs
+  const active = workersServing(queue, workers)
+  const unhandled = sumByType(minutes)
+    .filter(({ type }) => !active.some((worker) => mayRun(worker, { queue, type })))
+    .map(({ type }) => type)
+  if (unhandled.length === 0) return []
+  const text = `no live worker has a handler for ${nameList(unhandled)}, which ran in the last hour; ${jobCount(ready)} ready`
+  const finding = { level: 'bad', kind: 'no_handler', subject: queue, queue, weight: ready.count, text } as const
+  const paused = pausedWorkers(workers).filter((worker) => unhandled.every((type) => mayRun(worker, { queue, type })))
+  if (paused.length > 0) return [{ ...finding, text: `${text}; ${describePaused(paused)}`, advice: PAUSED_ADVICE }]
+  const loading = workers.find(
+    (worker) => worker.isLoading && unhandled.every((type) => mayRun(worker, { queue, type })),
+  )
+  if (loading === undefined) return [finding]
+  return [{ ...finding, text: `${text}; ${describeLoading(loading)}`, advice: LOADING_ADVICE }]
+}
+
+interface Attempts {
+  readonly total: number
+  readonly failed: number
+}
+
+const recentTotals = (minutes: readonly SeriesBucket[], nowMs: number) =>
+  sumBuckets(minutes.filter(({ at }) => at >= nowMs - FAILING.withinMs))
+
+function recentAttempts(minutes: readonly SeriesBucket[], nowMs: number): Attempts {
+  const sum = recentTotals(minutes, nowMs)
+  return { total: finishedCount(sum) + outcomeIn(sum, 'failed'), failed: failedCount(sum) }
+}
+
+const isFailing = ({ total, failed }: Attempts): boolean =>
+  failed >= FAILING.attempts && failed >= FAILING.share * total
+
+function failureFinding(subject: string, { total, failed }: Attempts): WeightedFinding {
+  const text = `${formatNumber(failed)} of ${formatNumber(total)} attempts failed in the last ${formatDuration(FAILING.withinMs)}`
+  return { level: 'bad', kind: 'failing', subject, weight: failed, text }
+}
+
+/** True if the failures have stopped, jobs have completed, and no retry or open dead letter remains of them. */
+function isRepaired({ counts }: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): boolean {
+  const sum = recentTotals(minutes, nowMs)
+  const hasDeadLetters = outcomeIn(sum, 'dlq') > 0 && counts.dlq.count > (counts.dlq.replayed ?? 0)
+  if (counts.retry_wait.count > 0 || hasDeadLetters || outcomeIn(sum, 'completed') === 0) return false
+  return failedCount(sumBuckets(minutes.filter(({ at }) => at + 60_000 > nowMs - GRACE_MS))) === 0
+}
+
+/** Backoff thins out the attempts of a broken job type, so the queue's other types would soon hide it. */
+function failingTypes(
+  { queue, counts }: QueueRow,
+  minutes: readonly SeriesBucket[],
+  nowMs: number,
+): readonly WeightedFinding[] {
+  if (counts.retry_wait.count === 0) return []
+  const recent = minutes.filter(({ at }) => at >= nowMs - RETRY_WINDOW_MS)
+  const failuresInARow = new Map<string, number>()
+  for (const { type, numbers } of recent.flatMap((minute) => sumByType([minute]))) {
+    const failures = (failuresInARow.get(type) ?? 0) + outcomeIn(numbers, 'failed')
+    failuresInARow.set(type, outcomeIn(numbers, 'completed') > 0 ? 0 : failures)
+  }
+  const types = [...failuresInARow].flatMap(([type, failures]) => (failures >= FAILING.attempts ? type : []))
+  if (types.length === 0) return []
+  const text = `all recent attempts of ${nameList(types)} failed`
+  return [{ level: 'warn', kind: 'failing', subject: queue, queue, weight: counts.retry_wait.count, text }]
+}
+
+function failureFindings(row: QueueRow, { minutes, nowMs }: FindingInputs): readonly WeightedFinding[] {
+  const attempts = recentAttempts(minutes, nowMs)
+  if (!isFailing(attempts)) return failingTypes(row, minutes, nowMs)
+  if (isRepaired(row, minutes, nowMs)) return []
+  return [{ ...failureFinding(row.queue, attempts), queue: row.queue }]
+}
+
+/**
+ * Reports low-volume queues, which never reach the `FAILING.attempts` threshold. The finding clears when the dead
+ * letters are removed or their replays complete.
+ */
+function deadLetterFindings(
+  { queue, counts }: QueueRow,
+  minutes: readonly SeriesBucket[],
+  nowMs: number,
+): readonly WeightedFinding[] {
+  if (counts.dlq.count === 0 || isFailing(recentAttempts(minutes, nowMs))) return []
+  const sum = recentTotals(minutes, nowMs)
+  const [dead, total] = [outcomeIn(sum, 'dlq'), finishedCount(sum)]
+  if (dead <= FAILING.share * total) return []
+  const text = `${dead} of ${total} ${total === 1 ? 'job' : 'jobs'} dead-lettered in the last ${formatDuration(FAILING.withinMs)}`
+  return [{ level: 'warn', kind: 'failing', subject: queue, queue, weight: dead, text }]
+}
+
+/** Reports failures that are spread over so many queues that no single queue reaches the threshold. */
+function failingAcrossQueues(queues: readonly Attempts[]): readonly WeightedFinding[] {
+  const belowThreshold = queues.filter((each) => each.total > 0 && !isFailing(each))
+  const sumField = (field: keyof Attempts): number => belowThreshold.reduce((sum, queue) => sum + queue[field], 0)
+  const attempts = { total: sumField('total'), failed: sumField('failed') }
+  if (!isFailing(attempts)) return []
+  const subject = `Across ${formatNumber(belowThreshold.length)} queues`
+  return [failureFinding(subject, attempts)]
+}
+
+function workerFindings(worker: ListedWorker, { workers, leasedBy }: FindingInputs): readonly WeightedFinding[] {
+  const { id, isAlive, lastBeatMs } = worker
+  const running = isAlive ? 0 : leasedBy(worker)
+  if (running === 0) return []
+  const when =
+    workers.some(isAcceptingJobs) || pausedWorkers(workers).length > 0
+      ? 'after lease expiry'
+      : 'by the next worker that starts'
+  const text = `no heartbeat for ${formatDuration(lastBeatMs)}; ${running} running ${running === 1 ? 'job' : 'jobs'} will be recovered ${when}`
+  return [{ level: 'warn', kind: 'worker_silent', subject: id, weight: running, text }]
+}
+
+function topicFindings({ topic, partitions }: TopicInfo): readonly WeightedFinding[] {
+  return partitions.flatMap((info): readonly WeightedFinding[] => {
+    const { partition, depth, head } = info
+    if (head === null || partitionHealth(info) !== 'blocked') return []
+    const blockedJobs = jobCount({ count: depth - 1, isMore: false })
+    const text = `partition ${partition} is blocked by a job that keeps failing (enqueued ${formatDuration(head.ageMs)} ago); ${blockedJobs} behind it`
+    return [{ level: 'bad', kind: 'head_stuck', subject: topic, queue: topic, jobId: head.id, weight: depth, text }]
+  })
+}
+
+function overdueSchedule(schedule: ScheduleInfo, { nowMs, workers }: FindingInputs): readonly WeightedFinding[] {
+  const { id, nextAt } = schedule
+  if (nextAt === null || !isOverdue(schedule, nowMs)) return []
+  const reason =
+    workers.some(isAcceptingJobs) || pausedWorkers(workers).length > 0
+      ? 'the previous run has not finished'
+      : 'schedules need a live worker, and there is none'
+  const text = `overdue by ${formatDuration(nowMs - nextAt)}; ${reason}`
+  return [{ level: 'warn', kind: 'schedule_held', subject: id, weight: 1, text }]
+}
+
+function skippedTicks(schedule: ScheduleInfo, nowMs: number): readonly WeightedFinding[] {
+  const { id, skipped, lastSkippedAt } = schedule
+  if (lastSkippedAt === null || !isSkipping(schedule, nowMs)) return []
+  const text = `skipped a run ${formatDuration(nowMs - lastSkippedAt)} ago because the previous run had not finished; ${formatNumber(skipped)} skipped in total`
+  return [{ level: 'warn', kind: 'schedule_skipping', subject: id, weight: 1, text }]
+}

@@ -1,0 +1,86 @@
+/** The metrics of one client. Nothing is counted, loaded or queried until metrics are first requested. */
+import { addMeter, type MeterSwitch } from '../../actors/kernel/meter.ts'
+import { closedError } from '../../actors/kernel/store-call.ts'
+import type { SeriesPoint } from '../../backends/protocol/index.ts'
+import type { UsageReading } from '../../worker/usage-reporter.ts'
+import type { Samples } from './metric-list.ts'
+import type { QueueAndType } from './process-metrics.ts'
+import { collectorOf, type MetricsRegistry } from './registry.ts'
+import { Counts } from './series.ts'
+import { StoreMetrics, type StoreSource } from './store-metrics.ts'
+import { usageSamples } from './usage-metrics.ts'
+
+export interface MetricsSource extends StoreSource {
+  readonly namespace: string
+  /** The chart data that the client's workers have collected so far. */
+  ended(): readonly SeriesPoint[]
+  /** The job types that the workers of this client can run. */
+  handled(): readonly QueueAndType[]
+  /** The number of this client's viewers of live output. */
+  viewers(): number
+  /** Slot usage of this client's workers. */
+  slots(): readonly { readonly running: number; readonly concurrency: number; readonly lostSlots: number }[]
+  /** The memory, CPU, pools and resources of each of this client's workers. */
+  usage(): readonly UsageReading[]
+}
+
+export class Metrics {
+  readonly #source: MetricsSource
+  readonly #meter: MeterSwitch
+  #unregister = (): void => {}
+  #opening: Promise<MetricsRegistry> | null = null
+  #isClosed = false
+
+  /** If `registry` is null, a private registry is created on first use. */
+  constructor(source: MetricsSource, meter: MeterSwitch, registry: MetricsRegistry | null) {
+    this.#source = source
+    this.#meter = meter
+    if (registry !== null) this.#opening = Promise.resolve(this.#register(registry))
+  }
+
+  /** Returns the whole registry in the Prometheus text format. */
+  async text(): Promise<string> {
+    if (this.#isClosed) throw closedError()
+    this.#opening ??= import('prom-client').then(({ Registry }) => this.#register(new Registry()))
+    return (await this.#opening).metrics()
+  }
+
+  #register(registry: MetricsRegistry): MetricsRegistry {
+    const { namespace } = this.#source
+    const collector = collectorOf(registry)
+    const storeMetrics = new StoreMetrics(this.#source)
+    const tally = collector.tallyOf(namespace)
+    const read = async (): Promise<Samples> => {
+      tally.declare(this.#source.handled())
+      // The collector may belong to the previous release, and throws on metrics that it has not registered.
+      const samples = [...(await storeMetrics.read()), ...this.#gauges(), ...usageSamples(this.#source.usage())]
+      return new Map(samples.filter(([name]) => registry.getSingleMetric(name) !== undefined))
+    }
+    const reader = { namespace, read }
+    collector.add(reader)
+    tally.begin(this.#source.ended())
+    addMeter(this.#meter, tally)
+    this.#unregister = () => collector.delete(reader)
+    return registry
+  }
+
+  #gauges(): Samples {
+    const slots = new Counts(['state'])
+    for (const state of ['busy', 'free', 'lost']) slots.at(state)
+    for (const { running, concurrency, lostSlots } of this.#source.slots()) {
+      slots.at('busy').value += running
+      slots.at('free').value += Math.max(0, concurrency - running)
+      slots.at('lost').value += lostSlots
+    }
+    return new Map([
+      ['holdfast_slots', slots.all()],
+      ['holdfast_live_output_viewers', [{ labels: {}, value: this.#source.viewers() }]],
+    ])
+  }
+
+  /** Counters remain in an application's registry after the client closes. */
+  close(): void {
+    this.#isClosed = true
+    this.#unregister()
+  }
+}

@@ -1,0 +1,208 @@
+/**
+ * Reads the store's gauges during a scrape, and recounts at most every 5 s. A slow or unavailable store does not delay
+ * the scrape. Its metrics are omitted instead.
+ */
+import type { QueueStats } from '../../backends/protocol/index.ts'
+import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
+import { JOB_STATES } from '../../core/job.ts'
+import type { StreamInfo } from '../../definitions/stream.ts'
+import type { TopicInfo } from '../../definitions/topic.ts'
+import type { DemandInput, KeyReading } from './demand.ts'
+import type { MetricName, Sample, Samples } from './metric-list.ts'
+import { Counts } from './series.ts'
+
+/** A store that has to count jobs one by one stops at this number. */
+const COUNT_MAX = 100_000
+/** Listing keys costs a store call per queue, so only this many of the longest queues are checked for blocked keys. */
+const KEY_QUEUES_MAX = 20
+const COUNT_EVERY_MS = 5_000
+/** Counts that arrive too late for one scrape can be used by later scrapes for this long. */
+const COUNT_MAX_AGE_MS = 60_000
+/** Keeps a scrape under one second. */
+const TIMEOUT_MS = 900
+
+export type WorkerCounts = Readonly<Record<'live' | 'paused' | 'stopping' | 'silent', number>>
+
+/** The parts of a client that the store metrics use. */
+export interface StoreSource {
+  /** `memory`, `sqlite`, `postgres` or `redis`. */
+  readonly store: string
+  readonly clock: Clock
+  readonly timers: Timers
+  /** Rejects when the store does not answer. */
+  ping(): Promise<unknown>
+  queues(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
+  /** A queue without a blocked concurrency key may have no page. */
+  keys(queues: readonly string[]): Promise<KeyReading>
+  demand(input: DemandInput): Promise<ReadonlyMap<string, number>>
+  workers(): Promise<WorkerCounts>
+  topics(): Promise<readonly TopicInfo[]>
+  streams(): Promise<readonly StreamInfo[]>
+}
+
+interface Reading {
+  readonly startedAt: number
+  readonly samples: Samples
+}
+
+export class StoreMetrics {
+  readonly #source: StoreSource
+  #lastCount: Reading | null = null
+  #lastDemand: Reading | null = null
+  #counting: Promise<void> | null = null
+
+  constructor(source: StoreSource) {
+    this.#source = source
+  }
+
+  /** Never rejects. */
+  async read(): Promise<Samples> {
+    const { store, clock } = this.#source
+    if (this.#lastCount === null || clock.monotonic() - this.#lastCount.startedAt >= COUNT_EVERY_MS) this.#startCount()
+    const [isUp] = await Promise.all([this.#succeedsInTime(this.#source.ping()), this.#succeedsInTime(this.#counting)])
+    const samples = new Map<MetricName, readonly Sample[]>()
+    samples.set('holdfast_store_up', [{ labels: { store }, value: isUp ? 1 : 0 }])
+    const fresh = [this.#lastCount, this.#lastDemand].flatMap((reading) =>
+      isUp && reading !== null && clock.monotonic() - reading.startedAt < COUNT_MAX_AGE_MS ? [...reading.samples] : [],
+    )
+    return new Map([...samples, ...fresh])
+  }
+
+  #succeedsInTime(work: Promise<unknown> | null): Promise<boolean> {
+    const timedOut = (): Error => new Error('the store did not respond in time')
+    return withDeadline(Promise.resolve(work), TIMEOUT_MS, this.#source.timers, timedOut).then(
+      () => true,
+      () => false,
+    )
+  }
+
+  /** Starts a count unless one is still running. */
+  #startCount(): void {
+    this.#counting ??= this.#count()
+      .catch(() => undefined)
+      .finally(() => {
+        this.#counting = null
+      })
+  }
+
+  /** The demand takes further calls, which must not hold back the other gauges. */
+  async #count(): Promise<void> {
+    const startedAt = this.#source.clock.monotonic()
+    const { samples, ...input } = await readSamples(this.#source)
+    this.#lastCount = { startedAt, samples }
+    this.#lastDemand = { startedAt, samples: new Map(demandSamples(await this.#source.demand(input))) }
+  }
+}
+
+async function readSamples(source: StoreSource): Promise<DemandInput & { readonly samples: Samples }> {
+  const [queues, workers, topics, streams] = await Promise.all([
+    source.queues({ atMost: COUNT_MAX }),
+    source.workers(),
+    source.topics(),
+    // The store user may have every permission except those for streams.
+    source.streams().catch(() => []),
+  ])
+  const keys = await source.keys(longestQueues(queues, topics)).catch(() => null)
+  const samples = new Map([
+    ...queueSamples(queues),
+    ...(keys === null ? [] : blockedKeySamples(queues, keys)),
+    ...workerSamples(workers),
+    ...topicSamples(topics),
+    ...streamSamples(streams),
+  ])
+  return { samples, queues, topics, keys, hasLiveWorker: workers.live > 0 }
+}
+
+type NamedSamples = readonly (readonly [MetricName, readonly Sample[]])[]
+
+function queueSamples(queues: readonly QueueStats[]): NamedSamples {
+  const jobs = new Counts(['queue', 'state'])
+  const oldest = new Counts(['queue'])
+  const paused = new Counts(['queue'])
+  const replayedJobs = new Counts(['queue'])
+  for (const { queue, counts, due, replayed = 0, oldestReadyMs, paused: isPaused } of queues) {
+    for (const state of JOB_STATES) jobs.at(queue, state).value += counts[state]
+    // Without a worker, nothing moves due jobs to `queued`. Alerts and autoscalers must see them anyway.
+    for (const state of ['scheduled', 'retry_wait'] as const) {
+      const count = Math.min(due?.[state] ?? 0, counts[state])
+      jobs.at(queue, state).value -= count
+      jobs.at(queue, 'queued').value += count
+    }
+    replayedJobs.at(queue).value += replayed
+    oldest.at(queue).raise((oldestReadyMs ?? 0) / 1_000)
+    paused.at(queue).raise(isPaused ? 1 : 0)
+  }
+  return [
+    ['holdfast_queue_jobs', jobs.all()],
+    ['holdfast_queue_oldest_ready_seconds', oldest.all()],
+    ['holdfast_queue_paused', paused.all()],
+    ['holdfast_queue_replayed_jobs', replayedJobs.all()],
+    ['holdfast_lane_jobs', jobs.all()],
+    ['holdfast_lane_oldest_ready_seconds', oldest.all()],
+    ['holdfast_lane_paused', paused.all()],
+  ]
+}
+
+function longestQueues(queues: readonly QueueStats[], topics: readonly TopicInfo[]): readonly string[] {
+  // Topics do not support listing keys.
+  return queues
+    .filter(({ queue, counts }) => counts.queued > 0 && !topics.some(({ topic }) => topic === queue))
+    .sort((a, b) => b.counts.queued - a.counts.queued)
+    .slice(0, KEY_QUEUES_MAX)
+    .map(({ queue }) => queue)
+}
+
+function blockedKeySamples(queues: readonly QueueStats[], { pages }: KeyReading): NamedSamples {
+  const blockedJobs = new Counts(['queue'])
+  for (const { queue } of queues) {
+    const keys = pages.get(queue)?.keys ?? []
+    blockedJobs.at(queue).value += keys.reduce((sum, key) => sum + (key.blockedBy === null ? 0 : key.waiting), 0)
+  }
+  return [['holdfast_queue_key_blocked_jobs', blockedJobs.all()]]
+}
+
+function demandSamples(demandByQueue: ReadonlyMap<string, number>): NamedSamples {
+  const demand = new Counts(['queue'])
+  // The number of series is limited, and an autoscaler reads a missing series as 0.
+  for (const [queue, jobs] of [...demandByQueue].sort(([, a], [, b]) => b - a))
+    if (jobs > 0 || queue === 'default') demand.at(queue).value += jobs
+  return [['holdfast_queue_demand', demand.all()]]
+}
+
+function workerSamples(workers: WorkerCounts): NamedSamples {
+  const states = new Counts(['state'])
+  for (const [state, count] of Object.entries(workers)) states.at(state).value = count
+  return [['holdfast_workers', states.all()]]
+}
+
+function topicSamples(topics: readonly TopicInfo[]): NamedSamples {
+  const [jobs, active, oldest] = [new Counts(['topic']), new Counts(['topic']), new Counts(['topic'])]
+  for (const { topic, partitions, draining } of topics) {
+    jobs.at(topic)
+    active.at(topic)
+    oldest.at(topic)
+    for (const { depth, head } of [...partitions, ...draining]) {
+      if (head === null) continue
+      jobs.at(topic).value += depth
+      active.at(topic).value += 1
+      oldest.at(topic).raise(head.ageMs / 1_000)
+    }
+  }
+  return [
+    ['holdfast_topic_jobs', jobs.all()],
+    ['holdfast_topic_partitions_active', active.all()],
+    ['holdfast_topic_oldest_head_seconds', oldest.all()],
+  ]
+}
+
+function streamSamples(streams: readonly StreamInfo[]): NamedSamples {
+  const [events, lag] = [new Counts(['stream']), new Counts(['stream', 'group'])]
+  for (const { stream, partitions, groups } of streams) {
+    events.at(stream).value += partitions.reduce((sum, { first, end }) => sum + end + 1 - first, 0)
+    for (const each of groups) lag.at(stream, each.group).value += each.lag
+  }
+  return [
+    ['holdfast_stream_events', events.all()],
+    ['holdfast_stream_lag', lag.all()],
+  ]
+}

@@ -1,0 +1,134 @@
+/**
+ * Defines the head of a checkpoint, which is JSON that stores treat as opaque, and converts checkpoints to the step
+ * records that users see. A wait has two checkpoints with the same name: its start and its end.
+ */
+import { decodeForDisplay } from '../../backends/codec.ts'
+import type { LimitRank, StoredCheckpoint } from '../../backends/protocol/index.ts'
+import { HoldfastError } from '../../core/errors.ts'
+import type { Failure, JobId } from '../../core/job.ts'
+import type { StepKind, StepOutcome, StepRecord } from '../../definitions/step.ts'
+
+export interface StepHead {
+  readonly name: string
+  readonly kind: StepKind
+  readonly outcome: StepOutcome
+  readonly leaseEpoch: number
+  readonly durationMs: number | null
+  /** Set for a step that has failed permanently. */
+  readonly failure?: Failure
+  readonly tries?: number
+  /**
+   * Set in the start of a wait. It ends at `until`, in epoch milliseconds on the store's clock, or `spanMs` after this
+   * checkpoint.
+   */
+  readonly until?: number
+  readonly spanMs?: number
+  /** The name of the awaited signal, if it differs from the name of the wait. */
+  readonly signal?: string
+  /**
+   * Set in a checkpoint that follows the start of a wait: true if the wait has lost a race, false if it is awaited
+   * again. Also true in a start with `isReopened`.
+   */
+  readonly lost?: boolean
+  /** Set in the start of a wait that timed out in the source of a replay. It accepts a value that has arrived since. */
+  readonly isReopened?: true
+  /** Set in the checkpoint that holds the URL of a callback. */
+  readonly callback?: { readonly signal: string; readonly until: number }
+  /** Set in every checkpoint of the kind `invoke`. */
+  readonly subJobs?: SubJobsHead
+  /** Set in the checkpoint that repeats the start of an `invoke` once all of its sub-jobs are stored. */
+  readonly isEnqueued?: true
+  /** Set together with `isEnqueued` if the message of a `ctx.ask` must be cancelled to end a deadlock. */
+  readonly closesCycle?: true
+  /**
+   * Set in the checkpoint that repeats the start of an inherited `invoke` to hold the progress of its sub-jobs (see
+   * `sub-job-progress.ts`). That checkpoint also has `lost: false`, so that it is not read as a new start.
+   */
+  readonly holdsProgress?: true
+  /** Set in the bookkeeping checkpoint of a run that a worker shutdown stopped between steps. */
+  readonly isShutdown?: true
+  /** Set in the bookkeeping checkpoint of a run that ended to wait for a named limit. */
+  readonly limitWait?: { readonly id: string; readonly cost: number; readonly rank?: LimitRank }
+  /** Set in a bookkeeping checkpoint: whether the code that continues the job lacks this call of `ctx.patched`. */
+  readonly patch?: { readonly marker: string; readonly isIgnored: boolean }
+  /** Set in a bookkeeping checkpoint of a replay: the job from whose id the idempotency keys of steps are derived. */
+  readonly keysOf?: JobId
+  /** The sub-job whose failure has failed an `invoke`, and the index of its input. */
+  readonly failedSubJob?: { readonly id: JobId; readonly index: number }
+}
+
+/** Describes a `ctx.invoke` or `ctx.invokeMany` call. `sub-jobs.ts` derives the ids of the sub-jobs from it. */
+export interface SubJobsHead {
+  readonly type: string
+  readonly queue: string
+  /** The number of inputs. */
+  readonly count: number
+  /** Epoch milliseconds. */
+  readonly startedAt: number
+  readonly concurrency?: number
+  readonly settle?: true
+  readonly detached?: true
+  /** Set if a replay has copied the finished call from this job. */
+  readonly caller?: JobId
+}
+
+/**
+ * The head of a checkpoint that lists jobs enqueued by unfinished steps. No step can have an empty name, so no
+ * handler asks for it.
+ */
+export const RECEIPTS_HEAD = { name: '', kind: 'step', outcome: 'done', durationMs: 0 } as const
+
+export const isReceipts = ({ name }: StepHead): boolean => name === RECEIPTS_HEAD.name
+
+/**
+ * The prefix of a STEP_FAILED message. `explain` matches it against stored failures to find the step that failed a job,
+ * so changing the text would break that for existing jobs.
+ */
+export const stepFailedPrefix = (name: string): string => `the step '${name}' failed for good: `
+
+export const headText = (head: StepHead): string => JSON.stringify(head)
+
+export function headOf({ head }: Pick<StoredCheckpoint, 'head'>): StepHead {
+  try {
+    return JSON.parse(head) as StepHead
+  } catch (cause) {
+    throw new HoldfastError('STORE_CORRUPT', 'a stored checkpoint cannot be decoded', { cause })
+  }
+}
+
+/** Returns the end time, on the store's clock, of the wait that this checkpoint started. */
+export const endOf = ({ at }: Pick<StoredCheckpoint, 'at'>, { until, spanMs }: StepHead): number =>
+  until ?? at + (spanMs ?? 0)
+
+/** The URL of a callback stays hidden, because permission to view a job must not be enough to answer it. */
+const visibleValue = ({ value }: StoredCheckpoint, { callback }: StepHead): unknown =>
+  callback === undefined ? decodeForDisplay(value) : { expiresAt: new Date(callback.until) }
+
+/** Converts checkpoints to step records. A finished wait becomes a single record that includes its duration. */
+export function toRecords(steps: readonly StoredCheckpoint[]): readonly StepRecord[] {
+  const waitStarts = new Map<string, number>()
+  const records = new Map<string, StepRecord>()
+  for (const step of steps) {
+    const head = headOf(step)
+    const { name, kind, outcome: storedOutcome, lost, leaseEpoch, durationMs, failure = null } = head
+    const { subJobs, isEnqueued } = head
+    const outcome = head.isReopened ? 'timed_out' : lost === true ? 'lost' : storedOutcome
+    const waitStartedAt = waitStarts.get(name)
+    const { number } = step
+    // A checkpoint that only repeats the start of an open wait must not move its start time.
+    const at = lost === false || isEnqueued ? (waitStartedAt ?? step.at) : step.at
+    if (outcome === 'open') waitStarts.set(name, at)
+    // Deleting first moves the record to the end, after everything that was stored before it.
+    records.delete(name)
+    const elapsedMs = durationMs ?? (waitStartedAt === undefined ? null : at - waitStartedAt)
+    records.set(name, {
+      ...{ number, name, kind, outcome, at, leaseEpoch, failure },
+      durationMs: outcome === 'open' ? null : elapsedMs,
+      // The start of an `invoke` may hold results that a replay has inherited.
+      value: storedOutcome === 'open' ? undefined : visibleValue(step, head),
+      ...(subJobs !== undefined && { subJobs: { type: subJobs.type, queue: subJobs.queue, count: subJobs.count } }),
+    })
+  }
+  records.delete(RECEIPTS_HEAD.name)
+  return [...records.values()]
+}
