@@ -40,87 +40,81 @@ function importsOf(file: string): Import[] {
 
 const imports = source.flatMap(importsOf)
 
-/**
- * The layers, lowest first. A file may import its own layer and earlier ones. Thread code is below the actors that
- * start it.
- */
-const LAYERS: readonly (readonly [string, RegExp])[] = [
-  ['core', /^src\/(core\/|(manifest\.d|worker-file)\.ts$)/],
-  ['http', /^src\/http\//],
-  ['partitions', /^src\/partitions\//],
-  ['lua', /^src\/lua\//],
-  ['backends', /^src\/backends\//],
-  ['definitions', /^src\/definitions\//],
-  ['schedules', /^src\/schedules\//],
-  ['steps', /^src\/steps\//],
-  ['entities', /^src\/entities\//],
-  ['transactions', /^src\/transactions\//],
-  ['actors/kernel', /^src\/actors\/kernel\//],
-  ['actors/pool', /^src\/actors\/pool\//],
-  ['actors/attempt', /^src\/actors\/(attempt|live-output|steps)\//],
-  ['actors/lease', /^src\/actors\/(lease|maintenance|dependencies)\//],
-  ['actors/dispatch', /^src\/actors\/dispatch\//],
-  ['actors/service', /^src\/actors\/worker-service\.ts$/],
-  ['actors/features', /^src\/actors\/(admission|batches|blobs|entities|hooks|schedules|topics)\//],
-  ['actors/streams', /^src\/actors\/streams\//],
-  ['worker', /^src\/(worker\/|load-worker\.ts$)/],
-  ['explain', /^src\/(explain|findings)\//],
-  // The client exposes these two layers, so they depend only on narrow interfaces of it.
-  ['observe', /^src\/observe\//],
-  ['dashboard', /^src\/dashboard\//],
-  ['client', /^src\/client\//],
-  ['index', /^src\/(index|deprecated)\.ts$/],
-  ['callbacks', /^src\/callbacks\//],
-  ['encryption', /^src\/encryption\//],
-  ['blobs', /^src\/blobs\//],
-  ['testing', /^src\/testing\//],
-  ['xstate', /^src\/xstate\//],
-  ['adapters', /^src\/adapters\//],
-  ['ai', /^src\/ai\//],
-  ['move', /^src\/move\//],
-  ['importer', /^src\/importer\//],
-  ['cli', /^src\/cli\//],
-  // The thread entry point imports workers, and nothing imports it.
-  ['entry', /^src\/holdfast-worker\.ts$/],
+/** The layers of `src`, highest first. A file may import its own layer and later ones. */
+const LAYERS = [
+  'holdfast-worker.ts',
+  'cli/',
+  'integrations/',
+  'index.ts deprecated.ts',
+  'client/',
+  'dashboard/',
+  'observe/',
+  'worker/ load-worker.ts',
+  'actors/',
+  'transactions/',
+  'rules/',
+  'definitions/',
+  'backends/',
+  'partitions/',
+  'lua/',
+  'core/ manifest. worker-file.ts',
 ]
+const ACTOR_LAYERS = [
+  'features/',
+  'supervisor.ts worker-service.ts',
+  'dispatch/',
+  'maintenance/',
+  'lease/',
+  'attempt/',
+  'pool/',
+  'kernel/',
+]
+const ORDERS = Object.entries({ 'src/': LAYERS, 'src/actors/': ACTOR_LAYERS })
 
 const ENTRY = 'src/holdfast-worker.ts'
+/** The importer and the move work on the store protocol, so the rules for commands do not apply to them. */
+const COMMAND_LINE = /^src\/cli\/(?!importer\/|move\/)/
 
-const layerOf = (file: string): number => LAYERS.findIndex(([, pattern]) => pattern.test(file))
+const layerOf = (file: string, folder: string, layers: readonly string[]): number =>
+  layers.findIndex((names) => names.split(' ').some((name) => file.startsWith(folder + name)))
 
 /** The only files that may import each package. */
 const OWNERS: Readonly<Record<string, RegExp>> = {
-  ioredis: /^src\/(backends\/redis|importer)\//,
+  ioredis: /^src\/(backends\/redis|cli\/importer)\//,
   'cluster-key-slot': /^src\/backends\/redis\//,
   pg: /^src\/backends\/postgres\//,
   'better-sqlite3': /^src\/backends\/sqlite\//,
   piscina: /^src\/actors\/pool\/handler-thread\.ts$/,
-  xstate: /^src\/xstate\//,
-  croner: /^src\/schedules\//,
+  xstate: /^src\/integrations\/xstate\//,
+  croner: /^src\/rules\/schedules\//,
   'rendezvous-hash': /^src\/partitions\/rendezvous\.ts$/,
   pino: /^src\/core\/telemetry\.ts$/,
-  '@aws-sdk': /^src\/blobs\/s3-blobs\.ts$/,
-  '@nestjs': /^src\/adapters\/nest\//,
+  '@aws-sdk': /^src\/integrations\/blobs\/s3-blobs\.ts$/,
+  '@nestjs': /^src\/integrations\/adapters\/nest\//,
   tinyqueue: /^src\/backends\/memory\/jobs\/row-heap\.ts$/,
   '@opentelemetry/api': /^src\/observe\/tracing\.ts$/,
-  'prom-client': /^src\/observe\/metrics\.ts$/,
+  'prom-client': /^src\/observe\/metrics\/metrics\.ts$/,
   msgpackr: /^src\/backends\/value\/pack\.ts$/,
 }
 
 describe('imports', () => {
   test('every source file belongs to a layer', () => {
-    expect(source.filter((file) => file.startsWith('src/') && layerOf(file) === -1)).toEqual([])
+    for (const [folder, layers] of ORDERS)
+      expect(source.filter((file) => file.startsWith(folder) && layerOf(file, folder, layers) === -1)).toEqual([])
   })
 
   test('only point to lower layers', () => {
-    const wrong = imports.filter(
-      ({ from, to }) => to.startsWith('src/') && from.startsWith('src/') && layerOf(to) > layerOf(from),
+    const wrong = imports.filter(({ from, to }) =>
+      ORDERS.some(
+        ([folder, layers]) => to.startsWith(folder) && layerOf(to, folder, layers) < layerOf(from, folder, layers),
+      ),
     )
     expect(wrong.map(({ from, to }) => `${from} -> ${to}`)).toEqual([])
   })
 
   test('of the kernel, the attempt, the dispatcher and the runtime include no feature, types neither', () => {
-    const core = /^src\/(actors\/(kernel\/|attempt\/|dispatch\/|worker-service)|worker\/(runtime|until-empty)\.ts$)/
+    const core =
+      /^src\/(actors\/(kernel\/|attempt\/|dispatch\/|supervisor|worker-service)|worker\/(runtime|until-empty)\.ts$)/
     // The layers alone would allow the rules and definitions of features, which lie below the actors.
     const feature = /\/(admission|batch(es)?|blobs?|entit(y|ies)|hooks|partitions|schedules?|topics?|xstate)\b/
     // Any stored value may be a reference, so the kernel declares the interface that loads one, and knows its format.
@@ -134,7 +128,7 @@ describe('imports', () => {
       /^src\/core\/(steps\/.*|programs\/.*|errors|event-names|failure|clock|call-order|call-site|import-module|live-output|node-flags|snooze|warnings|options\/config|time\/(duration|instant|retry-delay)|values\/(structured-clone|serializable-output|inspection|object-data|plain-data|log-fields|missing-output|failure-properties|type-checks|value-limits))\.ts$/
     // Both sides use these files, which import values from the allowed files only.
     const shared =
-      /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|batches\/batch-arguments|pool\/(output-pipe|run-message))|definitions\/(deduplication|event|input-validation|label|middleware|named-limit|sequence))\.ts$/
+      /^src\/(actors\/(attempt\/(handler-context|middleware-chain|pending-calls)|features\/batches\/batch-arguments|pool\/(output-pipe|run-message))|definitions\/(deduplication|event|input-validation|label|middleware|named-limit|sequence))\.ts$/
     // Threads that host a part of a store are parts of the backends.
     const hosted: Readonly<Record<string, RegExp>> = {
       'workers/sqlite-store.ts': /^src\/(backends\/(sqlite\/|lease\/background-renewer)|core\/(clock|random|runtime))/,
@@ -178,9 +172,9 @@ describe('imports', () => {
 
   test('of the command line see the public API only, and a few files without state', () => {
     const allowed =
-      /^src\/(cli\/.*|index|worker-file|importer\/import-bullmq|move\/(mark|move|reopen)|xstate\/export\/formats|xstate\/jobs\/(inspect-jobs|stately-message)|client\/archive-admin|client\/entities\/entity-admin|client\/limits\/limit-admin|client\/jobs\/(large|outdated)-jobs|client\/(full-health|memory-reports)|adapters\/node|core\/(heap|programs\/start-helper|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(hash-tag|nearest|shell-word))|steps\/waterfall|findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
+      /^src\/(cli\/(?!importer\/|move\/).*|index|worker-file|cli\/importer\/import-bullmq|cli\/move\/(mark|move|reopen)|integrations\/xstate\/(export\/formats|jobs\/(inspect-jobs|stately-message))|client\/archive-admin|client\/entities\/entity-admin|client\/limits\/limit-admin|client\/jobs\/(large|outdated)-jobs|client\/(full-health|memory-reports)|integrations\/adapters\/node|core\/(heap|programs\/start-helper|import-module|lane-aliases|worker-handlers|values\/(json-text|json-value|unicode-text)|options\/(hash-tag|nearest|shell-word))|rules\/steps\/waterfall|observe\/findings\/.*|dashboard\/(entity-api|format|server\/queues\/queue-rows|server\/jobs\/job-path|ui\/job\/lifecycle-lines))\.ts$/
     const wrong = imports.filter(
-      ({ from, to }) => from.startsWith('src/cli/') && to.startsWith('src/') && !allowed.test(to),
+      ({ from, to }) => COMMAND_LINE.test(from) && to.startsWith('src/') && !allowed.test(to),
     )
     expect(wrong.map(({ from, to }) => `${from} -> ${to}`)).toEqual([])
   })
@@ -203,7 +197,7 @@ describe('imports', () => {
 
 describe('the engine', () => {
   const engine = source.filter((file) =>
-    /^src\/(actors|backends|client|explain|findings|lua|partitions|schedules|worker)\//.test(file),
+    /^src\/(actors|backends|client|lua|observe\/(explain|findings)|partitions|rules\/schedules|worker)\//.test(file),
   )
   // The thread side of SQLite waits for locks in real time; it is handed its clock like everything else.
   const forbidden =
@@ -230,7 +224,7 @@ function codeLines(file: string): string[] {
 describe('a bundle', () => {
   test('is self-contained: only the thread entry point is located by path', () => {
     const places = /\bimport\.meta\b|\b__(?:dir|file)name\b/
-    const finding = source.filter((file) => !file.startsWith('src/cli/') && places.test(codeLines(file).join('\n')))
+    const finding = source.filter((file) => !COMMAND_LINE.test(file) && places.test(codeLines(file).join('\n')))
     // The first file only mentions it in an error message.
     expect(finding).toEqual(['src/definitions/isolation.ts', 'src/worker-file.ts'])
   })

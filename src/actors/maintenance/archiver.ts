@@ -12,13 +12,12 @@ import {
   retentionIn,
   SCHEDULED_JOB_MIN_MS,
 } from '../../definitions/retention.ts'
-import type { DependencyResolver } from '../features/dependencies/dependency-resolver.ts'
 import type { ActorServices } from '../kernel/backend-actor.ts'
 import { listWorkers } from '../kernel/store-reads.ts'
 
 export interface ArchiverContext extends Pick<ActorServices, 'backend' | 'clock' | 'warn'> {
   readonly retention: Retention
-  readonly dependencyResolver: DependencyResolver
+  readonly dependencyResolver: { readonly findExpendable: DeletionRule['findUnused'] }
 }
 
 /** Compression gets this long to free memory before any job is deleted. */
