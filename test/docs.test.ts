@@ -75,6 +75,7 @@ test('every link leads to a file and a heading that exist', () => {
   const pages = [
     ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'bench/README.md'].map((name) => join(root, name)),
     join(root, 'SECURITY.md'),
+    join(root, 'src/README.md'),
     join(root, 'test/guarantees.md'),
     ...DOCS,
   ]
