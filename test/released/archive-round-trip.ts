@@ -9,13 +9,14 @@ import { checkedHealth } from '../support/health.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { captureWarnings } from '../support/warnings.ts'
 import { importBuild } from './blob-app.mjs'
+import { importFrom } from './import-from.mjs'
 
 export async function archiveRoundTrip(previousDist: string, currentDist: string, blobFolder: string): Promise<void> {
   const server = await RedisServer.start()
   onTestFinished(() => server.stop())
   const { logger, withCode } = captureWarnings()
   async function open(dist: string) {
-    const build = await importBuild((path: string) => import(join(dist, 'src', path)))
+    const build = await importBuild((path: string) => importFrom(dist, path))
     const blobs = build.fileBlobs(blobFolder, { above: 100_000 })
     const hf: Holdfast = await build.connect(server.url, { logger, blobs })
     onTestFinished(() => hf.close())

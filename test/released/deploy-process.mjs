@@ -5,6 +5,7 @@ import { setTimeout } from 'node:timers/promises'
 import { pino } from 'pino'
 import { args, holdfast, receivedLine, say } from '../support/children/store.mjs'
 import { application, BLOCKING_PARTS } from './deploy-app.mjs'
+import { importFrom } from './import-from.mjs'
 
 const [, , url, namespace] = process.argv
 const [ledger, role, name] = args
@@ -19,7 +20,7 @@ const stopping = new Promise((resolve) => {
   unblock = resolve
 })
 
-const app = application({ ...holdfast, ...(await import(`${process.env.HOLDFAST_DIST}/src/xstate/index.js`)) }, run)
+const app = application({ ...holdfast, ...(await importFrom(process.env.HOLDFAST_DIST, 'xstate/index.js')) }, run)
 
 /** Held work continues only after its worker has stopped claiming, so the next worker has to run the other parts. */
 async function run({ id, kind, isHeld }, part) {

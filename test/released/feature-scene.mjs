@@ -4,11 +4,12 @@
 //   node feature-scene.mjs BUILD URL
 import { pathToFileURL } from 'node:url'
 import { CLIENT_OPTIONS, featureHandlers, KEYRING, LONG, readFeatures } from './feature-app.mjs'
+import { importFrom } from './import-from.mjs'
 import { toTagged } from './tagged.mjs'
 
 const [build, url] = process.argv.slice(2)
 const holdfast = await import(pathToFileURL(`${build}/dist/src/index.js`).href)
-const { encryption } = await import(pathToFileURL(`${build}/dist/src/encryption/encryption.js`).href)
+const { encryption } = await importFrom(`${build}/dist`, 'encryption/encryption.js')
 
 // Stored stack traces would contain the paths of this machine.
 Error.stackTraceLimit = 0

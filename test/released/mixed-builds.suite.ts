@@ -10,6 +10,7 @@ import { temporaryFolder } from '../support/cli.ts'
 import { RedisServer } from '../support/servers/redis-server.ts'
 import { silent } from '../support/silent.ts'
 import { eventApp } from './event-app.mjs'
+import { importFrom } from './import-from.mjs'
 import { mixedChat } from './mixed-chat.ts'
 import { mixedDecisionSuite } from './mixed-decision.ts'
 import { describeSideBySide } from './side-by-side.suite.ts'
@@ -40,7 +41,7 @@ export function describeMixedBuilds(version: string, { answersInDecisionJob = fa
     onTestFinished(() => store.stop())
     async function openApp(dist: string, namespace: string) {
       const { build, hf } = await open(dist, store.url, namespace)
-      const app = eventApp({ ...build, ...(await import(join(dist, 'src/ai/ai.js'))) }, [], false)
+      const app = eventApp({ ...build, ...(await importFrom(dist, 'ai/ai.js')) }, [], false)
       return { ...app, hf, work: () => hf.runUntilEmpty({ handlers: app.handlers, queues: ['default'] }) }
     }
     for (const [round, [firstDist, secondDist]] of bothOrders().entries()) {

@@ -8,6 +8,7 @@ import { approvalOf, expectTranscript, openPage } from '../ai/chat-pages.ts'
 import { finish, hasToolResult, SDKS, toolCall } from '../ai/sdks.ts'
 import { eventually, gate } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
+import { importFrom } from './import-from.mjs'
 
 const [sdk] = SDKS
 const { ai } = sdk
@@ -22,7 +23,7 @@ const model = sdk.mockModel((options) => {
 
 async function openBuild(dist: string, url: string, pay: () => string) {
   const { connect }: typeof import('holdfast') = await import(join(dist, 'src/index.js'))
-  const build: typeof import('holdfast/ai') = await import(join(dist, 'src/ai/ai.js'))
+  const build: typeof import('holdfast/ai') = await importFrom(dist, 'ai/ai.js')
   const hf = await connect(url, { logger: silent })
   onTestFinished(() => hf.close({ deadline: 0 }))
   const chat = build.defineChat<UIMessage>('support')

@@ -7,6 +7,7 @@ import { expectTranscript, openPage } from '../ai/chat-pages.ts'
 import { finish, SDKS, toolCall } from '../ai/sdks.ts'
 import { eventually } from '../support/event.ts'
 import { silent } from '../support/silent.ts'
+import { importFrom } from './import-from.mjs'
 import { CURRENT_DIST } from './use-release.ts'
 
 const [sdk] = SDKS
@@ -16,7 +17,7 @@ const inputSchema = z.object({})
 /** The model refunds, sends a mail, and then answers. A wait before its answer suspends the job. */
 async function openBuild(dist: string, url: string, execute: () => string) {
   const { connect }: typeof import('holdfast') = await import(join(dist, 'src/index.js'))
-  const build: typeof import('holdfast/ai') = await import(join(dist, 'src/ai/ai.js'))
+  const build: typeof import('holdfast/ai') = await importFrom(dist, 'ai/ai.js')
   const hf = await connect(url, { logger: silent })
   onTestFinished(() => hf.close({ deadline: 0 }))
   const model = sdk.mockModel(({ prompt }) => {

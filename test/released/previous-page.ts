@@ -1,11 +1,10 @@
-/** Pages with the `connectChat` of an earlier build, which stay open while the route and the worker are upgraded. */
-import { join } from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
 import { chatApp, textMessage } from '../ai/chat-app.ts'
 import { approvalOf, expectTranscript, type PageOptions } from '../ai/chat-pages.ts'
 import { finish, type Script, SDKS, toolCall, usingTools } from '../ai/sdks.ts'
 import { gate } from '../support/event.ts'
+import { importFrom } from './import-from.mjs'
 
 const inputSchema = z.object({})
 const counting: Script = (_, call) => [`${call}`, finish()]
@@ -14,7 +13,7 @@ const stalling: Script = (options, call) => (call === 1 ? ['So far', () => gate(
 export function previousPageSuite(previousDist: () => string): void {
   describe.each(SDKS)('its page with the current route and AI SDK $version', (sdk) => {
     async function start(script: Script, tools = {}) {
-      const previous: typeof import('holdfast/chat') = await import(join(previousDist(), 'src/ai/chat/chat.js'))
+      const previous: typeof import('holdfast/chat') = await importFrom(previousDist(), 'ai/chat/chat.js')
       const app = await chatApp(sdk).start(script, tools)
       const fetch = (url: string, init: RequestInit) => app.route(new Request(url, init))
       const open = (options?: PageOptions) => {

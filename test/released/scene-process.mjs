@@ -2,12 +2,12 @@
 import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { pathToFileURL } from 'node:url'
+import { importFrom } from './import-from.mjs'
 
 const [, script, build, storeUrl, role] = process.argv
 export const url = storeUrl
 export const isWorker = role === 'worker'
-export const importFromRelease = (path) => import(pathToFileURL(`${build}/dist/src/${path}`).href)
+export const importFromRelease = (path) => importFrom(`${build}/dist`, path)
 
 // Stored stack traces would contain the paths of this machine.
 Error.stackTraceLimit = 0

@@ -15,6 +15,7 @@ import { silent } from '../support/silent.ts'
 import { blobApp, connectBoth, importBuild, large } from './blob-app.mjs'
 import { closedRedis } from './closed-redis.ts'
 import { BLOCKING_PARTS, PARTS } from './deploy-app.mjs'
+import { importFrom } from './import-from.mjs'
 import { previousPageSuite } from './previous-page.ts'
 import { CURRENT_DIST } from './use-release.ts'
 
@@ -167,7 +168,7 @@ export function describeSideBySide(previousDist: () => string): void {
     const url = `sqlite:${join(folder.path, 'agent.db')}`
     const work = async (dist: string) => {
       const build: typeof current = await import(join(dist, 'src/index.js'))
-      const adapter = await import(join(dist, 'src/ai/ai.js'))
+      const adapter = await importFrom(dist, 'ai/ai.js')
       const hf = await build.connect(url, { logger: silent })
       onTestFinished(() => hf.close())
       const agent = build.defineJob('agent', { retry: build.retry.fixed(2, '1h') })
@@ -219,7 +220,7 @@ export function describeSideBySide(previousDist: () => string): void {
     const [url, blobs] = [`sqlite:${join(folder.path, 'blobs.db')}`, join(folder.path, 'blobs')]
     const effects: string[] = []
     const open = async (dist: string) => {
-      const build = await importBuild((path: string) => import(join(dist, 'src', path)))
+      const build = await importBuild((path: string) => importFrom(dist, path))
       const [plain, hf] = await connectBoth(build, url, blobs, { logger: silent })
       onTestFinished(() => hf.close().then(() => plain.close()))
       return { hf, work: () => hf.runUntilEmpty({ handlers: blobApp(build, effects).handlers, queues: ['default'] }) }
