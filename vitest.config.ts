@@ -32,7 +32,7 @@ class SlowFirst extends BaseSequencer {
   }
 }
 
-/** The settings of every test run. The configurations in test/servers and test/runtimes add their own files. */
+/** The settings of every test run. The configurations in test/system/servers and test/system/runtimes add their own files. */
 export const base = defineConfig({
   resolve: {
     alias: [

@@ -1,5 +1,5 @@
 // The behaviour of cron expressions at daylight saving changes. These rows generate the table in docs/reference/cron.md, and
-// test/model/schedules/schedule-tick.test.ts verifies each one.
+// test/unit/rules/schedules/schedule-tick.test.ts verifies each one.
 
 /** `ticks` lists every tick after `after`, up to `until`. */
 export const CLOCK_CHANGES = [

@@ -16,5 +16,5 @@ const env = { ...process.env, HOLDFAST_SOAK_SECONDS: String(seconds) }
 if (values.store !== undefined) env.HOLDFAST_SOAK_STORE = values.store
 if (values.seed !== undefined) env.HOLDFAST_SEED = values.seed
 const test = fileURLToPath(new URL('test.mjs', import.meta.url))
-const { status } = spawnSync(process.execPath, [test, 'test/chaos/soak.test.ts'], { stdio: 'inherit', env })
+const { status } = spawnSync(process.execPath, [test, 'test/system/chaos/slow/soak.test.ts'], { stdio: 'inherit', env })
 process.exit(status ?? 1)

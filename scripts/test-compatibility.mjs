@@ -12,14 +12,14 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync }
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { runnerImport } from 'vite'
-import { extractRelease, installCurrentBuild, restoreMovedModules } from '../test/compatibility/checkout.mjs'
-import { configureCompiler, configureVitest } from '../test/compatibility/configure.mjs'
-import { EXCEPTIONS } from '../test/compatibility/exceptions.mjs'
-import { MOVED_MODULES } from '../test/compatibility/moved-modules.mjs'
-import { selectTests } from '../test/compatibility/selection.mjs'
-import { surfaceOf, vanishedNames } from '../test/compatibility/surface.mjs'
-import { judge } from '../test/compatibility/verdict.mjs'
 import { commitOf, PREVIOUS } from '../test/released/releases.mjs'
+import { extractRelease, installCurrentBuild, restoreMovedModules } from '../test/tools/compatibility/checkout.mjs'
+import { configureCompiler, configureVitest } from '../test/tools/compatibility/configure.mjs'
+import { EXCEPTIONS } from '../test/tools/compatibility/exceptions.mjs'
+import { MOVED_MODULES } from '../test/tools/compatibility/moved-modules.mjs'
+import { selectTests } from '../test/tools/compatibility/selection.mjs'
+import { surfaceOf, vanishedNames } from '../test/tools/compatibility/surface.mjs'
+import { judge } from '../test/tools/compatibility/verdict.mjs'
 import { createMemoryFolder } from './memory-folder.mjs'
 import { printSlowestFiles, rerunStartupFailures, runVitest } from './test-vitest.mjs'
 
@@ -130,7 +130,7 @@ for (const { name, wasRerun } of files)
 for (const line of excepted) console.log(`- fails as listed in exceptions.mjs: ${line}`)
 for (const failure of failures) console.log(`! ${failure}`)
 if (failures.some((failure) => /Cannot find module.*dist\//.test(failure)))
-  console.log('If an internal module has moved, add it to test/compatibility/moved-modules.mjs.')
+  console.log('If an internal module has moved, add it to test/tools/compatibility/moved-modules.mjs.')
 const seconds = Math.round((performance.now() - startedAt) / 1000)
 console.log(`${Math.floor(seconds / 60)} min ${seconds % 60} s`)
 console.log(`${passed + (isWholeRun && vanished.length === 0 ? 1 : 0)} passed, ${failures.length} failed`)

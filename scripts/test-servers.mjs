@@ -1,11 +1,11 @@
-// Runs test/servers/features.suite.ts on the oldest and newest supported servers, and prints the versions that they report.
+// Runs test/system/servers/features.suite.ts on the oldest and newest supported servers, and prints the versions that they report.
 //   npm run test:servers [-- TARGET...]
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { TARGETS } from '../test/servers/targets.mjs'
+import { TARGETS } from '../test/system/servers/targets.mjs'
 import { install } from './conda.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -22,7 +22,7 @@ function run({ conda, setup }) {
   }
   try {
     const vitest = join(root, 'node_modules', '.bin', 'vitest')
-    const { status } = spawnSync(vitest, ['run', '--config', 'test/servers/vitest.config.ts'], {
+    const { status } = spawnSync(vitest, ['run', '--config', 'test/system/servers/vitest.config.ts'], {
       cwd: root,
       env,
       stdio: 'inherit',

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 
 const FOLDERS = ['src/backends/postgres', 'src/backends/sqlite', 'src/lua']
 const ENDING = /\.(lua|sql)$/
-/** Markers for planted bugs (test/mutants/plant.mjs). They are removed so that they never reach a server. */
+/** Markers for planted bugs (test/tools/mutants/plant.mjs). They are removed so that they never reach a server. */
 const GUARD_MARKER = /^ *-- @guard \S+\n/gm
 
 /** Reads a file with LF line endings. Migration checksums and script hashes must not depend on the checkout. */

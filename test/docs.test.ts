@@ -5,7 +5,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { Key } from '#dist/src/lua/key-map/keys.js'
-import { brokenLinks, linksOf } from './docs/links.ts'
+import { brokenLinks, linksOf } from './support/docs/links.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 

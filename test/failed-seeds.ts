@@ -13,23 +13,23 @@ export interface FailedSeed {
 export const FAILED_SEEDS: readonly FailedSeed[] = [
   {
     seed: 282,
-    file: 'test/xstate/differential/differential.test.ts',
+    file: 'test/api/machines/differential/differential.test.ts',
     bug: 'timers with the same time but different lag fired in the wrong order',
   },
   {
     seed: 4,
-    file: 'test/conformance/machines/machines.test.ts',
+    file: 'test/contract/machines/suites.test.ts',
     store: 'memory',
     bug: 'a late timer skipped past a waiting event',
   },
   {
     seed: 425,
-    file: 'test/simulation/simulation.test.ts',
+    file: 'test/unit/simulation/simulation.test.ts',
     bug: 'during a repartition, explain named a blocker for the head of an old partition',
   },
   {
     seed: 507,
-    file: 'test/simulation/simulation.test.ts',
+    file: 'test/unit/simulation/simulation.test.ts',
     bug: 'explain omitted a key pause from before the queue became a topic',
   },
 ]

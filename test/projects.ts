@@ -70,7 +70,7 @@ const ISOLATED = [
 ]
 
 /** This project counts the traffic of hundreds of workers, which needs every core. It runs after all others. */
-export const ALONE = { project: 'fleet', file: 'test/fleet/growth.test.ts' }
+export const ALONE = { project: 'fleet', file: 'test/system/slow/fleet/growth.test.ts' }
 
 const matches = (patterns: readonly RegExp[], file: string): boolean => patterns.some((pattern) => pattern.test(file))
 

@@ -6,8 +6,8 @@ import { parseSync } from 'rolldown/utils'
 import { normalizePath } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { WARNINGS } from '../src/core/warning-codes.ts'
-import { MUTANTS } from './mutants/catalog.mjs'
-import { findProblems } from './mutants/plant.mjs'
+import { MUTANTS } from './tools/mutants/catalog.mjs'
+import { findProblems } from './tools/mutants/plant.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -277,8 +277,8 @@ describe('conventions', () => {
     const unseeded = /from 'fast-check'|\bMath\.random\b|\brandomInt\b/
     expect(tests.filter((file) => file !== 'test/tidy.test.ts' && unseeded.test(read(file)))).toEqual([
       // These two test handlers that are nondeterministic on purpose.
-      'test/runtime/steps/rehearse-sub-jobs.test.ts',
-      'test/runtime/steps/rehearse.test.ts',
+      'test/api/steps/rehearse-sub-jobs.test.ts',
+      'test/api/steps/rehearse.test.ts',
       'test/support/fast-check.ts',
       'test/support/servers/free-port.ts',
     ])

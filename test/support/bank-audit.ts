@@ -1,7 +1,7 @@
 /** Sends random messages to the accounts of `bank.mjs`, and checks their final states against what was sent. */
 import * as holdfast from '#dist/src/index.js'
-import type { SeededRandom } from '../simulation/random.ts'
 import { defineBank, KINDS, OPENING_BALANCE } from './bank.mjs'
+import type { SeededRandom } from './simulation/random.ts'
 
 export const bank = defineBank(holdfast)
 

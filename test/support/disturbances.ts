@@ -1,8 +1,8 @@
 /** Stops, deploys, adds and fills workers at random, for tests whose outcome must not depend on any of that. */
 import { defineJob, type Handler, type Holdfast, handle, type Worker } from 'holdfast'
-import type { Harness } from '../conformance/harness.ts'
-import type { SeededRandom } from '../simulation/random.ts'
 import { gate } from './event.ts'
+import type { SeededRandom } from './simulation/random.ts'
+import type { Harness } from './suites/harness.ts'
 
 export const BUSY = defineJob('busy')
 const KINDS = ['stop', 'deploy', 'second worker', 'fill slots'] as const

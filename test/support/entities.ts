@@ -1,8 +1,8 @@
 /** The entity of `handlers/entities/notes.mjs`, and helpers for the tests of entities. */
 import type { EntityDefinition, EntityRef, Holdfast, InlineEntityHandler, JobContract } from 'holdfast'
 import { onTestFinished } from 'vitest'
-import { memoryStore } from '../conformance/backends/memory.ts'
-import { Harness } from '../conformance/harness.ts'
+import { memoryStore } from './suites/backends/memory.ts'
+import { Harness } from './suites/harness.ts'
 
 export const entityModule = (name: string): URL => new URL(`./handlers/entities/${name}`, import.meta.url)
 

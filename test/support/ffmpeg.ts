@@ -1,4 +1,4 @@
-/** Real ffmpeg for the tests in `test/media/`. Tests in other folders must not need it. */
+/** Real ffmpeg for the tests in `test/system/slow/media/`. Tests in other folders must not need it. */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { service } from './servers/services.ts'

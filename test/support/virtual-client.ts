@@ -4,9 +4,9 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { connectWith, type Holdfast } from '#dist/src/client/client.js'
 import type { ConnectOptions } from '#dist/src/client/connect-options.js'
-import { SeededRandom } from '../simulation/random.ts'
-import { type VirtualProcess, World } from '../simulation/virtual-time.ts'
 import { over } from './faulty-backend.ts'
+import { SeededRandom } from './simulation/random.ts'
+import { type VirtualProcess, World } from './simulation/virtual-time.ts'
 
 export interface VirtualClient {
   readonly world: World

@@ -10,9 +10,9 @@ import { Wake as PostgresWake } from '#dist/src/backends/postgres/notify/wake.js
 import { Wake as RedisWake } from '#dist/src/backends/redis/notify/wake.js'
 import { queuesToWake } from '#dist/src/backends/sql/jobs/wake-hints.js'
 import { connectWith } from '#dist/src/client/client.js'
-import { SeededRandom } from '../simulation/random.ts'
-import { World } from '../simulation/virtual-time.ts'
 import { over } from './faulty-backend.ts'
+import { SeededRandom } from './simulation/random.ts'
+import { World } from './simulation/virtual-time.ts'
 import { settledAt } from './virtual-client.ts'
 
 const ONE_WAY_MS = 1

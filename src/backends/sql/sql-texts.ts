@@ -11,7 +11,7 @@
  *
  * A statement should read as written, so fragments are for shared SQL, such as conditions and column lists. A fragment
  * is used at least twice and is not a constant. It may use other fragments only if those use none. The generated
- * `@each_option` lists do not count. `test/sql/fragments.test.ts` checks these rules.
+ * `@each_option` lists do not count. `test/unit/backends/sql/fragments.test.ts` checks these rules.
  *
  * Each backend's `statement.ts` describes its other `--!` headers.
  */

@@ -1,7 +1,7 @@
 // Moves a store, and freezes some turns of the event loop into one of the writes.
 import { writeSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { moveWith } from '../../move/interrupt.mjs'
+import { moveWith } from '../move/interrupt.mjs'
 
 const { write, turns, ...options } = JSON.parse(process.argv[2])
 

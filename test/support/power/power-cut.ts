@@ -15,9 +15,9 @@ import {
 } from 'node:fs'
 import { chmod, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { SeededRandom } from '../../simulation/random.ts'
 import { buildPreload } from '../preload.ts'
 import { ServerFolder } from '../servers/server-process.ts'
+import { SeededRandom } from '../simulation/random.ts'
 
 /** A lying disk reports a sync without performing it. */
 export type Disk = 'honest' | 'lying'

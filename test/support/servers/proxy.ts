@@ -3,7 +3,7 @@
  * stays silent in that direction until it is closed. New connections are unaffected.
  */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
-import { SeededRandom } from '../../simulation/random.ts'
+import { SeededRandom } from '../simulation/random.ts'
 
 /** Selects the requests that a fault applies to, and how many times. By default it applies to all. */
 export interface FaultAim {

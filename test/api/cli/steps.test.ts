@@ -1,0 +1,128 @@
+/** CLI commands for jobs with steps: inspecting, explaining, signalling, waking and replaying them. */
+import { join } from 'node:path'
+import { connect } from 'holdfast'
+import { afterAll, expect, it } from 'vitest'
+import { dispatch } from '#dist/src/cli/dispatch.js'
+import { runInProcess, temporaryFolder } from '../../support/cli.ts'
+import { runFailedTrip } from '../../support/saga.ts'
+import { silent } from '../../support/silent.ts'
+import { runOrders, stepped } from '../../support/stepped.ts'
+
+const url = `sqlite:${join(temporaryFolder(), 'steps.db')}`
+const hf = await connect(url, { logger: silent })
+afterAll(() => hf.close())
+
+const holdfast = (...args: string[]) => runInProcess(args, { HOLDFAST_URL: url })
+const json = async (...args: string[]) => JSON.parse((await holdfast(...args, '--json')).stdout)
+
+it('shows the awaited signal, warns about a mistyped one and delivers the right one', async () => {
+  const id = await stepped(hf, 'approval')
+  const { stdout } = await holdfast('job', id)
+  expect(stdout).toMatch(/1 +look up +done .*█ +\{"card":"card 4242"\}/)
+  expect(stdout).toMatch(/answer +waiting .*·\nWaiting for the signal 'approved' since 20\S+ \(.+\), until 20/)
+  for (const key of ['a', 'a', 'b'])
+    expect((await holdfast('signal', id, 'aproved', '--key', key)).stderr).toMatch(/is waiting for 'approved', not/)
+  expect(await json('explain', id)).toMatchObject({
+    summary: expect.stringMatching(/3 steps done; 2 signals 'aproved' received but not awaited$/),
+    nextAction: { kind: 'wait_for_signal', signals: ['approved'] },
+    suggestedAction: expect.stringContaining(
+      `meant to be 'approved'? Send the signal to resume the job (holdfast signal ${id} approved JSON)`,
+    ),
+  })
+  expect(await holdfast('signal', id, 'approved', '{by')).toMatchObject({ code: 2, stdout: '' })
+  expect(await json('signal', id, 'approved', '{"n":{"$bigint":"7"}}')).toMatchObject({ outcome: 'delivered' })
+  await runOrders(hf)
+  expect(await hf.result(id)).toEqual({ n: 7n })
+  expect(await holdfast('signal', id, 'approved')).toMatchObject({
+    code: 1,
+    stdout: 'not sent: the job has already finished\n',
+  })
+})
+
+it('retry ends a sleep', async () => {
+  const id = await stepped(hf, 'sleep')
+  expect((await hf.explain(id))?.nextAction).toMatchObject({ kind: 'asleep', name: 'cool down' })
+  expect(await json('retry', id)).toEqual({ id, ready: true, ended: 'cool down' })
+  expect((await hf.explain(id))?.steps?.unawaited).toEqual([])
+  await runOrders(hf)
+  expect((await holdfast('steps', id)).stdout).toMatch(/2 +cool down +slept/)
+})
+
+it('explains that a job cancelled during a sleep had already started', async () => {
+  const id = await stepped(hf, 'sleep')
+  await hf.cancel(id)
+  expect(await json('explain', id)).toMatchObject({
+    summary: 'cancelled while suspended; 3 steps done',
+    events: [{ state: 'queued' }, { state: 'cancelled' }],
+  })
+  expect((await holdfast('steps', id)).stdout).toMatch(/cool down +left open .*\n$/)
+})
+
+it('names the step that dead-lettered a job, and replays from a step', async () => {
+  const id = await stepped(hf, 'declined')
+  const { stdout } = await holdfast('explain', id)
+  expect(stdout).toContain("dead-lettered: step 'charge (card)' failed 3 times: card 4242 was declined")
+  expect(stdout).toContain(`holdfast replay ${id} --from-step 'charge (card)'`)
+  const from = await json('replay', id, '--from-step', 'reserve:0')
+  expect((await json('steps', from.id)).steps).toMatchObject([{ name: 'look up', leaseEpoch: 0 }])
+  const resumed = await json('replay', id, '--resume')
+  expect((await holdfast('steps', resumed.id)).stdout.match(/from original job/g)).toHaveLength(3)
+  expect((await holdfast('replay', id, '--from-step', 'chrage')).stderr).toMatch(/it has look up, reserve:0/)
+  expect(await holdfast('replay', id, '--from-step', 'look up', '--resume')).toMatchObject({ code: 2 })
+})
+
+it('warns on a terminal before a resume gets new keys, unless a flag decides', async () => {
+  const id = await stepped(hf, 'declined')
+  const resumeOnTerminal = async (...flags: string[]): Promise<string> => {
+    let printed = ''
+    const terminal = { isTTY: true, write: (text: string) => (printed += text) }
+    const io = { env: { HOLDFAST_URL: url }, stdout: terminal, stderr: terminal }
+    expect(await dispatch(['replay', id, '--resume', ...flags], io)).toBe(0)
+    return printed
+  }
+  expect(await resumeOnTerminal()).toMatch(/new idempotency keys.*starting in 8 s.*--reuse-keys/s)
+  for (const flag of ['--reuse-keys', '--new-keys']) expect(await resumeOnTerminal(flag)).not.toContain('starting in')
+  expect(await holdfast('replay', id, '--resume', '--reuse-keys', '--new-keys')).toMatchObject({ code: 2 })
+})
+
+it('warns when a replay skips steps after a failure hook, and advises against it', async () => {
+  const id = await runFailedTrip(hf)
+  const warnsOfHook = async (...args: string[]) => {
+    const { code, stderr } = await holdfast('replay', ...args)
+    expect(code).toBe(0)
+    return stderr.includes("triggered its onDead hook 'undo-trip', but the replay skips its completed steps")
+  }
+  const advice = (await json('explain', id)).suggestedAction
+  expect([await warnsOfHook(id, '--resume'), await warnsOfHook(id, '--from-step', 'hotel')]).toEqual([true, true])
+  expect([await warnsOfHook(id), await warnsOfHook(id, '--from-step', 'flight')]).toEqual([false, false])
+  expect((await holdfast('replay', await stepped(hf, 'declined'), '--resume')).stderr).toBe('')
+  expect(advice).toContain(`replay all steps (holdfast replay ${id})`)
+})
+
+it('a bulk replay runs all steps again, and resumes after a hook only if told to', async () => {
+  const id = await runFailedTrip(hf)
+  const trips = ['dlq', '--queue', 'trips', '--replay']
+  expect(await holdfast(...trips, '--resume')).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('--after-hook'),
+  })
+  expect(await holdfast(...trips, '--resume', '--after-hook', 'maybe')).toMatchObject({ code: 2 })
+  const { replayed, repeatedSteps } = await json(...trips, '--dry-run')
+  expect(repeatedSteps / replayed).toBe(2)
+  expect(await json(...trips, '--dry-run', '--resume', '--after-hook', 'resume')).toMatchObject({
+    replayed,
+    repeatedSteps: 0,
+  })
+  const replayAll = async () => (await holdfast('dlq', '--queue', 'trips', '--replay')).stderr
+  expect(await replayAll()).toContain(`runs the finished steps of the job ${id} again`)
+  expect(await replayAll()).toBe('')
+  expect(await hf.steps((await hf.explain(id))?.replayedAs?.id ?? '')).toEqual([])
+  expect((await hf.explain(id))?.replayedAs).toMatchObject({ state: 'queued' })
+})
+
+it('job shows the most recent steps, and steps shows all of them', async () => {
+  const id = await stepped(hf, 40)
+  expect((await holdfast('job', id)).stdout).toContain(`11 earlier steps: holdfast steps ${id}`)
+  expect((await holdfast('steps', id)).stdout.match(/ done /g)).toHaveLength(41)
+  expect((await holdfast('steps', (await hf.enqueue('plain', 1)).id)).stdout).toBe('No steps.\n')
+})

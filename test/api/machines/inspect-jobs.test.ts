@@ -1,0 +1,132 @@
+/** Tests the cost, the errors and the message format of `inspectJobs` in virtual time. */
+import { createInspector } from '@statelyai/inspect'
+import { HoldfastError } from 'holdfast'
+import { inspectJobs } from 'holdfast/xstate'
+import { expect, test, vi } from 'vitest'
+import { openClient } from '#dist/src/client/client.js'
+import type { JobInspection } from '#dist/src/core/machine-shape.js'
+import { transitionsOf } from '#dist/src/dashboard/server/jobs/job-path.js'
+import { toStatelyMessage } from '#dist/src/integrations/xstate/jobs/stately-message.js'
+import { eventually } from '../../support/event.ts'
+import { over } from '../../support/faulty-backend.ts'
+import { claimOne, dead, history, put, release, sendAck, stored, ulid } from '../../support/protocol.ts'
+import { silent } from '../../support/silent.ts'
+import { SeededRandom } from '../../support/simulation/random.ts'
+import { settledAt, virtualClient } from '../../support/virtual-client.ts'
+
+async function setUp() {
+  const calls: string[] = []
+  const faults = new Set<string>()
+  const virtual = virtualClient(() => ({}))
+  const { store, process } = virtual
+  const backend = over(store, {
+    call: (type, request) => {
+      calls.push(type)
+      return faults.has(type)
+        ? Promise.reject(new HoldfastError('STORE_UNAVAILABLE', 'down'))
+        : store.call(type, request)
+    },
+  })
+  const client = await openClient({
+    backend,
+    clock: process,
+    timers: process,
+    random: new SeededRandom(1),
+    options: { logger: silent },
+  })
+  const events: JobInspection[] = []
+  const observer = { next: (event: JobInspection) => void events.push(event), error: vi.fn(), complete: vi.fn() }
+  const path = () => events.flatMap((each) => (each.type === '@xstate.snapshot' ? [each.event.type] : []))
+  const pass = (ms: number) =>
+    settledAt(virtual.world, new Promise<void>((resolve) => virtual.process.set(resolve, ms)))
+  return { ...virtual, client, calls, faults, events, observer, path, pass }
+}
+
+test('follows at most 200 jobs with five calls per poll, until it is unsubscribed', async () => {
+  const { client, store, calls, observer, path, pass } = await setUp()
+  const { unsubscribe } = inspectJobs(client, { queue: 'default' }, observer)
+  await pass(500)
+  for (let round = 0; round < 6; round += 1) {
+    for (let count = 0; count < 100; count += 1) await put(store)
+    await pass(1_000)
+  }
+  expect(['queue', 'xstate.stop'].map((type) => path().filter((each) => each === type).length)).toEqual([300, 100])
+  calls.length = 0
+  await pass(1_000)
+  unsubscribe()
+  await pass(5_000)
+  expect(calls).toEqual(['job.list', 'job.list', 'job.get', 'job.get', 'job.get'])
+})
+
+test('reports an outage once, and then the transitions that it missed', async () => {
+  const { client, store, faults, observer, path, pass } = await setUp()
+  inspectJobs(client, { id: (await put(store)).id }, observer)
+  await pass(500)
+  faults.add('job.history')
+  await sendAck(store, dead(await claimOne(store)))
+  await pass(100_000)
+  faults.clear()
+  await pass(60_000)
+  expect(path()).toEqual(['queue', 'claim', 'die'])
+  expect(observer.error).toHaveBeenCalledOnce()
+  expect(observer.complete).toHaveBeenCalledOnce()
+})
+
+test('reports a missing job and an inspector that throws, but not a closed client', async () => {
+  const { client, store, world, observer, pass } = await setUp()
+  await put(store)
+  inspectJobs(client, { id: `default/${ulid()}` }, observer)
+  await pass(5_000)
+  inspectJobs(client, { queue: 'default' }, { ...observer, next: () => JSON.parse('') })
+  inspectJobs(client, { queue: 'default' }, observer)
+  await pass(5_000)
+  await settledAt(world, client.close())
+  await pass(5_000)
+  expect(observer.error.mock.calls).toMatchObject([[{ code: 'JOB_NOT_FOUND' }], [{ name: 'SyntaxError' }]])
+})
+
+test('rejects invalid arguments', async () => {
+  const { client, observer } = await setUp()
+  for (const [options, message] of [
+    [{}, /either id or queue/],
+    [{ id: 'a', queue: 'a' }, /either id or queue/],
+    [{ id: 'emails' }, /expected a job id/],
+    [{ queue: 'a', poll: '1h' }, /10 to 10000 ms/],
+    [{ queue: 'a', limit: 1 }, /unknown option/],
+  ] as const)
+    expect(() => inspectJobs(client, options, observer)).toThrow(message)
+  expect(() => inspectJobs(client, { queue: 'a' }, {})).toThrow(/inspector\.inspect/)
+})
+
+test('the command sends the same messages as @statelyai/inspect', async () => {
+  const { client, store, events, observer, pass } = await setUp()
+  const { id } = await put(store)
+  await sendAck(store, dead(await claimOne(store)))
+  inspectJobs(client, { id }, observer)
+  const expected: object[] = []
+  inspectJobs(client, { id }, createInspector({ send: (message) => expected.push(message) }).inspect)
+  await pass(500)
+  await eventually(() => expected.length === 7, 'the messages')
+  const parse = (message: object): unknown =>
+    JSON.parse(JSON.stringify(message), (key, value) => {
+      if (key === 'definition') return JSON.parse(value)
+      return key === 'createdAt' ? typeof value : value
+    })
+  expect(events.map(toStatelyMessage).map(parse)).toEqual(expected.map(parse))
+})
+
+test('the diagram counts snoozes that the history omits as snoozes', async () => {
+  const { store, pass } = await setUp()
+  const { id } = await put(store)
+  for (let count = 0; count < 70; count += 1) {
+    await pass(1_000)
+    await sendAck(store, { ...release(await claimOne(store)), kind: 'release', started: true, delayMs: 500 })
+  }
+  const drawn = transitionsOf(await stored(store, id), await history(store, id))
+  expect(drawn.map(({ to, times }) => `${to} ${times}`)).toEqual([
+    'queued 1',
+    'running 70',
+    'scheduled 70',
+    'queued 69',
+  ])
+})

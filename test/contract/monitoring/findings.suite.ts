@@ -1,0 +1,151 @@
+/** Checks that `health()`, `explain` and the dashboard report the same findings on every backend. */
+
+import { defineJob, handle, PermanentError } from 'holdfast'
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
+import { expect, it } from 'vitest'
+import { createMachine, fromPromise } from 'xstate'
+import type { Overview } from '#dist/src/dashboard/api.js'
+import { byFirstCause } from '#dist/src/dashboard/cause-groups.js'
+import type { Causes } from '#dist/src/dashboard/job-api.js'
+import { retryUntil } from '../../support/event.ts'
+import { checkedHealth } from '../../support/health.ts'
+import { announce, claimOne, heartbeatOf, put } from '../../support/protocol.ts'
+import type { SuiteContext } from '../../support/suites/harness.ts'
+
+export function findingsSuite({ harness }: SuiteContext): void {
+  /** Uses a new client, whose dashboard has nothing cached, and waits for its scan of the dead letters. */
+  async function openDashboard(user: { queues?: string[] } = {}) {
+    const dashboard = (await harness().connect()).dashboard({ authorize: () => user })
+    const get = async <Reply>(path: string) =>
+      (await (await dashboard(new Request(`http://localhost/api/${path}`))).json()) as Reply
+    const { causes } = await retryUntil(
+      () => get<Causes>('causes').then((reply) => (reply.isOver ? reply : undefined)),
+      'the scan',
+    )
+    const findings = async (kind: string, path = 'overview') =>
+      (await get<Overview>(path)).verdicts.filter((each) => each.kind === kind)
+    return { groups: byFirstCause(causes), findings }
+  }
+
+  it('groups dead callers and hooks under their first cause, and reports them until they are replayed', async () => {
+    const hf = await harness().connect()
+    const cleanUp = defineJob('clean-up', { queue: 'hooks' })
+    const upload = defineJob<boolean>('upload', { onDead: cleanUp })
+    const variants = defineJob<boolean>('variants')
+    const resize = defineJob<boolean>('resize')
+    const { id } = await hf.enqueue(upload, false)
+    await hf.enqueueMany(Array.from({ length: 4 }, () => ({ job: resize, input: true })))
+    const fail = (message: string, cause?: unknown) => Promise.reject(new PermanentError(message, { cause }))
+    const worker = await hf.worker({
+      handlers: [
+        handle(upload, (isValid, ctx) => ctx.invoke('variants', variants, isValid)),
+        handle(variants, (isValid, ctx) =>
+          ctx.invoke('resize', resize, isValid).catch((cause) => fail('no variants', cause)),
+        ),
+        handle(resize, (isValid) => isValid || fail('damaged photo')),
+        handle(cleanUp, () => fail('no such file')),
+      ],
+    })
+    await retryUntil(async () => (await hf.list({ state: 'dlq', queue: 'hooks' })).jobs[0], 'the hook fails')
+    await worker.stop()
+    const { groups } = await openDashboard()
+    expect(groups).toMatchObject([{ types: ['resize'], count: 1, total: 4 }])
+    expect(groups[0]?.consequences.map(({ types, role }) => `${types} ${role}`).sort()).toEqual([
+      'clean-up hook',
+      'upload caller',
+      'variants sub-job',
+    ])
+    expect((await openDashboard({ queues: ['hooks'] })).groups).toMatchObject([{ types: ['clean-up'], total: 1 }])
+    const { findings } = await openDashboard({ queues: ['default'] })
+    for (const path of ['overview', 'queues', 'queues/default'])
+      expect(await findings('dead_letters', path)).toMatchObject([
+        { text: '1 upload job dead-lettered in the last 24 h' },
+      ])
+    await hf.replay(id, { once: true })
+    expect(await (await openDashboard({ queues: ['default'] })).findings('dead_letters')).toEqual([])
+  })
+
+  it.each(['timer', 'promise'])(
+    'reports a machine whose %s was dead-lettered, until it leaves the state',
+    async (kind) => {
+      const hf = await harness().connect()
+      const failing = {
+        target: 'closed',
+        actions: () => {
+          throw new PermanentError('no stock')
+        },
+      }
+      const wait =
+        kind === 'timer' ? { after: { 0: failing } } : { invoke: { src: fromPromise(async () => 1), onDone: failing } }
+      const order = defineMachine(
+        'order',
+        createMachine({ initial: 'open', states: { open: { ...wait, on: { CLOSE: 'closed' } }, closed: {} } }),
+      )
+      const handlers = [handleMachine(order)]
+      const worker = await hf.worker({ handlers })
+      const actor = durableActor(hf, order, 'order-17')
+      await actor.start()
+      const { id } = await retryUntil(async () => (await hf.list({ state: 'dlq' })).jobs[0], 'the dead letter')
+      await (await actor.send({ type: 'IGNORED' })).result()
+      expect(await (await openDashboard()).findings('machine_stuck')).toMatchObject([{ level: 'bad', jobId: id }])
+      await (await actor.send({ type: 'CLOSE' })).result()
+      await worker.stop()
+      expect(await (await openDashboard()).findings('machine_stuck')).toEqual([])
+    },
+  )
+
+  it('reports a job that waits for a resource while slots are free', async () => {
+    const raw = await harness().raw()
+    const { id, type } = await put(raw)
+    await harness().advance(120_000)
+    const limitedHandlers = [{ type, running: 0, needs: { gpu: 1 }, shortage: { resource: 'gpu' } }]
+    await announce(raw, [
+      heartbeatOf('worker-a', { types: [type, 'other'], concurrency: 4, running: 1, limitedHandlers }),
+    ])
+    const { findings } = await openDashboard()
+    const found = await retryUntil(async () => (await findings('resource_shortage'))[0], 'the finding')
+    expect(found).toMatchObject({ jobId: id, text: expect.stringContaining('for gpu') })
+  })
+
+  it('reports a type that is stalled for no known reason while another runs, until it has run', async () => {
+    const [hf, raw] = [await harness().connect(), await harness().raw()]
+    const [task, mail] = [defineJob('task'), defineJob('mail')]
+    const { id } = await hf.enqueue(task, null)
+    await harness().advance(120_000)
+    await hf.enqueue(mail, null)
+    await hf.runUntilEmpty({ handlers: [handle(mail, () => {})] })
+    const { findings } = await openDashboard()
+    const found = await retryUntil(async () => {
+      await announce(raw, [heartbeatOf('worker-a', { types: ['task', 'mail'] })])
+      return (await findings('jobs_stalled'))[0]
+    }, 'the finding')
+    expect(found).toMatchObject({ level: 'warn', jobId: id, text: expect.stringContaining('worker-a could start it') })
+    await hf.runUntilEmpty({ handlers: [handle(task, () => {})] })
+    expect(await (await openDashboard()).findings('jobs_stalled')).toEqual([])
+  })
+
+  it('reports an expired lease that nobody recovers, without failing the health check', async () => {
+    const [hf, raw] = [await harness().connect(), await harness().raw()]
+    const aboutQueues = async () => (await checkedHealth(hf)).warnings.filter(({ queue }) => queue !== undefined)
+    const overviewFor = async (user: { queues?: string[] }) => {
+      const response = await hf.dashboard({ authorize: () => user })(new Request('http://localhost/api/overview'))
+      return ((await response.json()) as Overview).verdicts
+    }
+    const { id } = await put(raw)
+    await claimOne(raw, { leaseMs: 60_000 })
+    await harness().advance(61_000)
+    expect(await aboutQueues()).toEqual([])
+    await harness().advance(20_000)
+    expect(await aboutQueues()).toMatchObject([{ kind: 'lease_expired', level: 'warn', queue: 'default' }])
+    await harness().advance(3_600_000)
+    const warnings = await aboutQueues()
+    expect(warnings).toMatchObject([{ level: 'bad', text: expect.stringMatching(/expired 6\d min ago/) }])
+    expect((await checkedHealth(hf)).problems).toEqual([])
+    const expected = [{ ...warnings[0], text: expect.any(String) }]
+    expect(await retryUntil(async () => (await hf.explain(id))?.warnings, 'explain has warnings')).toEqual(expected)
+    expect(await overviewFor({ queues: ['default'] })).toMatchObject(expected)
+    expect(await overviewFor({ queues: ['other'] })).toEqual([])
+    expect((await hf.maintain()).reaped).toBe(1)
+    expect(await aboutQueues()).toEqual([])
+  })
+}

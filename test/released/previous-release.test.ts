@@ -1,6 +1,0 @@
-/** The previous release and the current build work side by side on every store, and a rollback needs no restore. */
-import { describe } from 'vitest'
-import { describeMixedBuilds } from './mixed-builds.suite.ts'
-import { PREVIOUS } from './releases.mjs'
-
-describe(`release ${PREVIOUS.version} and the current build`, () => describeMixedBuilds(PREVIOUS.version))

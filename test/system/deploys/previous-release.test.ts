@@ -1,0 +1,6 @@
+/** The previous release and the current build work side by side on every store, and a rollback needs no restore. */
+import { describe } from 'vitest'
+import { PREVIOUS } from '../../released/releases.mjs'
+import { describeMixedBuilds } from './mixed-builds.suite.ts'
+
+describe(`release ${PREVIOUS.version} and the current build`, () => describeMixedBuilds(PREVIOUS.version))

@@ -1,0 +1,89 @@
+/**
+ * Compares PostgreSQL with the memory backend. The same commands must return the same replies and leave the same jobs.
+ */
+
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { ServerClock } from '../../../support/clock/server-clock.ts'
+import { fc } from '../../../support/fast-check.ts'
+import { openBackend } from '../../../support/postgres/support.ts'
+import { PostgresServer } from '../../../support/servers/postgres-server.ts'
+import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { excuseSameTime, Pair } from '../model/store/store-pair.ts'
+
+// Guarantees: O4, R7.
+
+const START_MS = 1_800_000_000_000
+
+/**
+ * Tables to empty between runs. The connection is reused, because planning takes longer than running the statements.
+ */
+const TABLES = [
+  'job',
+  'archive',
+  'attempt',
+  'key',
+  'counter',
+  'queue_policy',
+  'enqueue_limiter',
+  'topic',
+  'throttle',
+  'worker',
+  'schedule',
+  'series',
+  'stream',
+  'stream_partition',
+  'event',
+  'event_waiting',
+  'publish_receipt',
+  'stream_group',
+  'sequence',
+  'enqueue_receipt',
+  'entity',
+]
+
+let clock: ServerClock
+let server: PostgresServer
+let backend: PostgresBackend
+
+beforeAll(async () => {
+  clock = await ServerClock.make()
+  clock.freeze(START_MS)
+  // This test does not cover durability.
+  server = await PostgresServer.start({ env: clock.env, settings: { fsync: 'off' } })
+  backend = await openBackend(`${server.url}?connections=1&listen=off`, 'model')
+})
+afterAll(async () => {
+  await backend.close()
+  await server.stop()
+  await clock.remove()
+})
+
+test(
+  `returns the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  async () => {
+    const states = new Set<string>()
+    await fc.assert(
+      fc.asyncProperty(modelRun, async (run) => {
+        clock.freeze(START_MS)
+        await server.query(TABLES.map((table) => `DELETE FROM holdfast.${table}`).join('; '))
+        const pair = new Pair(
+          {
+            clock,
+            call: (type, request) => backend.call(type, request),
+            hasTopics: true,
+            hasSeries: true,
+            hasPauses: true,
+            hasWaits: true,
+            excuse: excuseSameTime,
+          },
+          run.isForgetful,
+        )
+        await play(run, pair, states)
+      }),
+      { ...MODEL_OPTIONS, endOnFailure: process.env.HOLDFAST_SHRINK === undefined },
+    )
+    expect([...states].sort()).toEqual(ALL_STATES)
+  },
+  MODEL_TIMEOUT_MS,
+)
