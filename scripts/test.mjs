@@ -3,6 +3,7 @@
 //
 //   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
 //   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds
+//   --all      with --stores: every set, so every suite on every store, with a tenth of the seeds
 //   --release  every set with all seeds, the planted bugs, and the previous release's tests on every store
 //   --explore  all randomised tests, from a random seed
 //
@@ -27,23 +28,26 @@ const CORES = availableParallelism()
 const FILES_AT_ONCE = {
   core: CORES + 1,
   conformance: CORES + 1,
+  'other-stores': CORES + 1,
   stores: Math.ceil(CORES / 2),
   processes: CORES,
   release: CORES,
 }
 /** The conformance suites use short leases in real time, so they never run beside the process-heavy files. */
 const STORE_STAGES = [['conformance'], ['stores', 'processes']]
+const ALL_STAGES = [['core'], ...STORE_STAGES, ['other-stores'], ['release']]
 /** The stages run in order, and the sets of one stage run at the same time. */
 const MODES = {
   '--core': { stages: [['core']], seedPercent: 10, hasChecks: true },
   '--stores': { stages: STORE_STAGES, seedPercent: 10 },
-  '--release': { stages: [['core'], ...STORE_STAGES, ['release']], hasChecks: true, isRelease: true },
+  '--all': { stages: ALL_STAGES, seedPercent: 10 },
+  '--release': { stages: ALL_STAGES, hasChecks: true, isRelease: true },
   '--explore': { isExploring: true },
 }
 
 const startedAt = performance.now()
 const args = process.argv.slice(2)
-const mode = MODES[args.find((argument) => Object.hasOwn(MODES, argument)) ?? '--core']
+const mode = MODES[args.findLast((argument) => Object.hasOwn(MODES, argument)) ?? '--core']
 const filters = args.filter((argument) => !Object.hasOwn(MODES, argument))
 const isWholeSet = filters.length === 0 && !mode.isExploring
 let passed = 0
@@ -123,7 +127,7 @@ function resolveTemporaryFolder() {
 
 function checkRelease() {
   if (!IS_LINUX) return void skipped.push('(needs Linux) planted bugs, and the tests of the previous release')
-  step('planted bugs are caught', [join(root, 'test', 'mutants', 'run.mjs')])
+  step('planted bugs are caught', [join(root, 'test', 'tools', 'mutants', 'run.mjs')])
   step('tests of the previous release', [join(root, 'scripts', 'test-compatibility.mjs'), '--all-stores'])
 }
 

@@ -1,8 +1,9 @@
 /**
- * Divides the tests into Vitest projects and sets. A project decides how a file runs, and a set decides when.
+ * Divides the tests into Vitest projects and sets, by their folders. A project decides how a file runs, and a set
+ * decides when.
  *
- * Each store is a project that runs the conformance suites. The other files are in the project `general`, whose files
- * share processes, or in `isolated`, whose files do not.
+ * A file named `suites.test.ts` runs the suites of its folder on a store, and each store is a project. The other files
+ * are in the project `general`, whose files share processes, or in `isolated`, whose files do not.
  */
 import { readdirSync } from 'node:fs'
 import { FAILED_SEEDS } from './failed-seeds.ts'
@@ -10,8 +11,9 @@ import { FAILED_SEEDS } from './failed-seeds.ts'
 export const STORES = ['memory', 'sqlite', 'postgres', 'redis', 'redis-cluster'] as const
 export type StoreName = (typeof STORES)[number]
 
-/** `npm test` runs `core`, and `npm run test:stores` runs the next three. `npm run test:release` runs all. */
-export const SETS = ['core', 'conformance', 'stores', 'processes', 'release'] as const
+/** `npm test` runs `core`, and `npm run test:stores` runs the others. */
+export const CI_SETS = ['core', 'conformance', 'stores', 'processes'] as const
+export const SETS = [...CI_SETS, 'other-stores', 'release'] as const
 export type SetName = (typeof SETS)[number]
 
 /** A test file in one project. */
@@ -21,88 +23,62 @@ interface Entry {
   readonly env: Readonly<Record<string, string>>
 }
 
-const FEATURE = /^test\/conformance\/[^/]+\//
+/** Whether a file is below one of these folders of `test/`. */
+export const isIn = (file: string, folders: readonly string[]): boolean =>
+  folders.some((folder) => file.startsWith(`test/${folder}/`))
 
-const RELEASE = [
-  // Large fleets, and releases before the previous one.
-  /^test\/fleet\/growth\./,
-  /^test\/released\/(older-stores\.|rolling-deploy\.|skipped-)/,
-  // Exhaustive searches, and long runs that measure growth.
-  /^test\/(lua\/(damage|refusal)|model\/explore|released\/moved-stores)\./,
-  /^test\/(ai\/long-conversation|chaos\/soak|runtime\/(heap|peers))\./,
-  // Tests beside other products: BullMQ, ffmpeg, S3, and the backup tools of each store.
-  /^test\/(importer|media|operations|s3)\//,
-  // The chat example, the killed demo, and a Cluster under load.
-  /^test\/(cli\/(ai-pipeline|demo-kill)|redis\/cluster\/cluster-load)\./,
-]
+export const runsSuites = (file: string): boolean => file.endsWith('/suites.test.ts')
 
-/** These files spend most of their time in child processes, in several servers or in a browser. */
-const PROCESSES = [
-  /^test\/(bundle|chaos|compatibility|move|package|pool|producers|servers)\//,
-  /^test\/(bench|conformance\/coverage|support\/test-command|types\/projects|xstate\/versions)\./,
-  /^test\/adapters\/(examples|request-bodies)\./,
-  /^test\/cli\/(demo|demo-redis|examples|order-machine|stop|work|work-resources)\./,
-  /^test\/dashboard\/(.*page|command|entities|keys|machines|operation|server)\./,
-  /^test\/docs\/(example|recipes|tutorial)\./,
-  /^test\/(blobs\/cli|cli\/entities|released\/previous-release|transactional\/outbox|xstate\/values)\./,
-  /^test\/(postgres|redis|sqlite)\/(cases|eval|faults|full-pool|large-parents|lease-keeper|power|presence|process)\./,
-  /^test\/redis\/(cluster|faults)\//,
-  /^test\/runtime\/(entities\/handlers|process-exit|progress-timeout|retained-heap)\./,
-]
+const EVERY_STORE = ['contract', 'api/every-store']
+/** The fixed server of all other API suites is Redis. */
+const ON_POSTGRES = ['api/entities', 'api/hooks', 'api/machines', 'api/results', 'api/sequences', 'api/streams']
 
-/** These files run in-process, but store many megabytes. */
-const LARGE = [/^test\/(ai\/(chat-guide|provider-errors)|runtime\/blob-limits)\./]
+/** Returns the stores on which CI runs a suite. */
+export function storesOf(file: string): readonly StoreName[] {
+  if (isIn(file, EVERY_STORE)) return STORES
+  return ['memory', isIn(file, ON_POSTGRES) ? 'postgres' : 'redis']
+}
 
-/** These files test one store, or need a database server. */
-const SERVERS = [
-  /^test\/(fleet|lua|postgres|redis|released|sqlite|support\/\w+|transactional)\//,
-  /^test\/(applications\/applications|cli\/(doctor|migrate)|dashboard\/stores|encryption\/dump|sql\/key-flow)\./,
-]
+const ONE_BACKEND = ['unit/backends/postgres', 'unit/backends/redis', 'unit/backends/sqlite', 'unit/lua']
+const SERVER_HELPERS = ['support/clock', 'support/power', 'support/reuse', 'support/servers']
 
-/** These files depend on the state of their process, or test the threads that the files of a shared process reuse. */
-const ISOLATED = [
-  /^test\/(chaos|observe)\//,
-  /^test\/model\/(clock|telemetry)\./,
-  /^test\/pool\/(inherited-flags|node-flags|process-cache|start)\./,
-  /^test\/runtime\/(fake-timers|heap|retained-heap|worker-file)\./,
-  /^test\/sqlite\/(backend|driver|open)\./,
-  /^test\/(postgres|redis)\/(blocked-thread|lease-keeper)\./,
-]
+function setOf({ project, file }: Entry): SetName {
+  if (project.startsWith('seed-')) return 'stores'
+  if (project === 'memory') return 'core'
+  if (runsSuites(file)) return storesOf(file).some((store) => store === project) ? 'conformance' : 'other-stores'
+  if (file.includes('/slow/')) return 'release'
+  if (isIn(file, ['api/large', 'system/stores', ...ONE_BACKEND, ...SERVER_HELPERS])) return 'stores'
+  return isIn(file, ['system', 'tools', 'unit/actors/pool']) ? 'processes' : 'core'
+}
 
 /** This project counts the traffic of hundreds of workers, which needs every core. It runs after all others. */
 export const ALONE = { project: 'fleet', file: 'test/system/slow/fleet/growth.test.ts' }
 
-const matches = (patterns: readonly RegExp[], file: string): boolean => patterns.some((pattern) => pattern.test(file))
-
-function setOf({ project, file }: Pick<Entry, 'project' | 'file'>): SetName {
-  if (project.startsWith('seed-')) return 'stores'
-  if (FEATURE.test(file)) return project === 'memory' ? 'core' : 'conformance'
-  if (matches(RELEASE, file)) return 'release'
-  if (matches(PROCESSES, file)) return 'processes'
-  return matches([...SERVERS, ...LARGE], file) ? 'stores' : 'core'
-}
-
 function projectOf(file: string): string {
   if (file === ALONE.file) return ALONE.project
-  return matches(ISOLATED, file) ? 'isolated' : 'general'
+  // These files depend on the state of their process, or test the threads that a shared process reuses.
+  return file.endsWith('.isolated.test.ts') || isIn(file, ['api/observe', 'system/chaos']) ? 'isolated' : 'general'
 }
 
-/** Files that inject faults or use system tools. The test commands skip them on macOS and Windows. */
+/** Folders and files that inject faults or use system tools. The test commands skip them on macOS and Windows. */
 const LINUX_ONLY = [
-  /^test\/(bundle|chaos|fleet|importer|lua|media|move|operations|package|postgres|redis|s3|servers|sqlite)\//,
-  /^test\/(support\/(\w+\/|test-command)|transactional\/)/,
-  /^test\/(cli\/(ai-pipeline|demo-kill|order-machine)|dashboard\/.*(page|operation)|pool\/libraries)\./,
-  /^test\/released\/(previous-release\.|rolling-deploy\.|skipped-)/,
+  ...['browser', 'bundle', 'chaos', 'deploys', 'faults', 'move', 'package', 'servers', 'slow'].map(
+    (name) => `system/${name}`,
+  ),
+  ...['fleet', 'postgres', 'redis', 'sqlite', 'transactional'].map((name) => `system/stores/${name}`),
+  ...['system/docs/order-machine', 'system/pool/libraries', 'tools/package', 'tools/test-command'],
+  ...ONE_BACKEND,
+  ...SERVER_HELPERS,
 ]
 
-export const isLinuxOnly = (file: string): boolean => matches(LINUX_ONLY, file)
+export const isLinuxOnly = (file: string): boolean => LINUX_ONLY.some((path) => file.startsWith(`test/${path}`))
 
 function listEntries(): readonly Entry[] {
   const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' })
     .map((path) => `test/${path.replaceAll('\\', '/')}`)
     .filter((file) => file.endsWith('.test.ts') && !file.includes('/node_modules/'))
   const entries = files.flatMap((file): Entry[] =>
-    FEATURE.test(file)
+    runsSuites(file)
       ? STORES.map((store) => ({ project: store, file, env: { HOLDFAST_TEST_STORE: store } }))
       : [{ project: projectOf(file), file, env: {} }],
   )

@@ -262,7 +262,8 @@ describe('conventions', () => {
       /\bsetTimeout\(\s*(\(\) =>\s*)?reject\b/,
     ]
     // These loops inject faults or block the event loop for a set time. They wait for nothing.
-    const timedLoops = /^test\/(chaos\/(outage\.suite|schedules\.test|soak\.test)|redis\/faults\/faults\.test)\.ts$/
+    const timedLoops =
+      /^test\/system\/(chaos\/(outage\.suite|schedules\.test|soak\.test)|faults\/redis\/faults\.test)\.ts$/
     const wrong = tests.flatMap((file) => {
       const code = codeLines(file).join('\n')
       const found = ownWait.flatMap((pattern) => code.match(new RegExp(pattern, 'g')) ?? [])
@@ -288,7 +289,7 @@ describe('conventions', () => {
     const wrong = [...source, ...tests].filter(
       (file) =>
         !file.split('/').every((part) => /^[a-z0-9]+([.-][a-z0-9]+)*$/.test(part)) ||
-        /(^|\/)(utils?|common|helpers?|(?<!test\/)types|interfaces)\//.test(file),
+        /(^|\/)(utils?|common|helpers?|(?<!test\/api\/)types|interfaces)\//.test(file),
     )
     expect(wrong).toEqual([])
   })

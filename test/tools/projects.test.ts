@@ -1,13 +1,13 @@
 /** Checks that no test set leaves out a file, and that no store leaves out a conformance test. */
 import { execFile } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { FAILED_SEEDS } from '../failed-seeds.ts'
-import { projectsOf, SETS, STORES, type StoreName } from '../projects.ts'
+import { CI_SETS, isIn, projectsOf, runsSuites, SETS, STORES, type StoreName, storesOf } from '../projects.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs')
@@ -39,18 +39,28 @@ it('the test sets together run each file once, and each conformance file once on
   const listed = SETS.flatMap((set) => projectsOf(set)).flatMap(({ name, include }) =>
     include.map((file) => ({ name, file })),
   )
-  const isFeature = (file: string): boolean => dirname(dirname(file)) === 'test/conformance'
   const expected = files
     .filter((file) => file.endsWith('.test.ts') && !file.includes('/node_modules/'))
-    .flatMap((file) => (isFeature(file) ? STORES.map((store) => `${store} ${file}`) : file))
+    .flatMap((file) => (runsSuites(file) ? STORES.map((store) => `${store} ${file}`) : file))
   const regular = listed.filter(({ name }) => !name.startsWith('seed-'))
-  expect(regular.map(({ name, file }) => (isFeature(file) ? `${name} ${file}` : file)).sort()).toEqual(expected.sort())
+  expect(regular.map(({ name, file }) => (runsSuites(file) ? `${name} ${file}` : file)).sort()).toEqual(expected.sort())
   const replays = listed.filter(({ name }) => name.startsWith('seed-'))
   expect(replays.map(({ file }) => file).sort()).toEqual(FAILED_SEEDS.map(({ file }) => file).sort())
 })
 
+it.each([
+  ['contract/jobs', STORES],
+  ['api/every-store/jobs', STORES],
+  ['api/steps', ['memory', 'redis']],
+  ['api/machines', ['memory', 'postgres']],
+])('CI runs the suites of %s on %j', (folder, stores) => {
+  const projects = CI_SETS.flatMap((set) => projectsOf(set)).filter(({ name }) => !name.startsWith('seed-'))
+  const running = projects.filter(({ include }) => include.includes(`test/${folder}/suites.test.ts`))
+  expect(running.map(({ name }) => name).sort()).toEqual(stores.toSorted())
+})
+
 describe('conformance suites', () => {
-  /** For each store, its tests as `feature/name.suite > title`. */
+  /** For each store, its tests as `folder/name.suite > title`. */
   const testsOn = new Map<string, readonly string[]>()
   const suiteOf = (test: string): string => test.split(' > ')[0] ?? ''
 
@@ -60,12 +70,12 @@ describe('conformance suites', () => {
       const own = tests.filter(({ projectName }) => projectName === store)
       testsOn.set(
         store,
-        own.map(({ file, name }) => `${basename(dirname(file))}/${name}`),
+        own.map(({ file, name }) => `${dirname(file)}/${name}`),
       )
     }
   })
 
-  const suites = files.filter((file) => file.startsWith('test/conformance/') && file.endsWith('.suite.ts'))
+  const suites = files.filter((file) => isIn(file, ['api', 'contract']) && file.endsWith('.suite.ts'))
   /** SQLite has every capability, so it runs every test that needs one. */
   const missingOn = (store: StoreName): readonly string[] => {
     const own = new Set(testsOn.get(store))
@@ -73,8 +83,13 @@ describe('conformance suites', () => {
   }
 
   it('every suite file registers tests', () => {
-    const registered = new Set(testsOn.get('sqlite')?.map((test) => `test/conformance/${suiteOf(test)}.ts`))
+    const registered = new Set(testsOn.get('sqlite')?.map((test) => `${suiteOf(test)}.ts`))
     expect([...registered].sort()).toEqual(suites.toSorted())
+  })
+
+  it('CI runs every test on at least one store', () => {
+    const runsInCi = (test: string) => storesOf(test).some((store) => testsOn.get(store)?.includes(test))
+    expect([...new Set([...testsOn.values()].flat())].filter((test) => !runsInCi(test))).toEqual([])
   })
 
   it('postgres runs the same tests as SQLite', () => {

@@ -8,8 +8,8 @@ import { rerunStartupFailures, runVitest } from '../../scripts/test-vitest.mjs'
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url))
 const HEADER = `import { existsSync, writeFileSync } from 'node:fs'
-  import { StartupError } from ${JSON.stringify(pathOf('startup-error.ts'))}
-  import { UnavailableError } from ${JSON.stringify(pathOf('platform.ts'))}
+  import { StartupError } from ${JSON.stringify(pathOf('../support/startup-error.ts'))}
+  import { UnavailableError } from ${JSON.stringify(pathOf('../support/platform.ts'))}
   const need = () => { throw new UnavailableError('needs Redis') }
   const isFirstRun = !existsSync(import.meta.filename + '.ran')
   writeFileSync(import.meta.filename + '.ran', '')
@@ -52,7 +52,7 @@ test('the runner for macOS and Windows names what it skips, and hides no other f
     part: `test('a', need); describe('b', () => { beforeAll(need); test('c', () => {}) }); test('d', () => {})`,
     failing: `afterEach(need); test('a', check)`,
   }
-  expect(await run(sources, { runner: pathOf('skipping-runner.ts') })).toMatchObject({
+  expect(await run(sources, { runner: pathOf('../support/skipping-runner.ts') })).toMatchObject({
     whole: { tests: [skipped('all tests')], errors: [] },
     part: { tests: [skipped('a'), skipped('b'), { state: 'passed' }], errors: [] },
     failing: { tests: [{ state: 'failed', cause: expect.stringMatching(/\w/) }] },

@@ -315,8 +315,7 @@ describe.each(SDKS)('AI SDK $version', ({ ai, mockModel, defaults }) => {
 const [{ ai, mockModel, defaults }] = SDKS
 
 test('an existing agent becomes durable with four changed lines and one that registers it', async () => {
-  const linesOf = (name: string) =>
-    readFileSync(new URL(`../../ai/${name}-agent.mjs`, import.meta.url), 'utf8').split('\n')
+  const linesOf = (name: string) => readFileSync(new URL(`./${name}-agent.mjs`, import.meta.url), 'utf8').split('\n')
   expect(linesOf('durable').filter((line) => !linesOf('plain').includes(line))).toHaveLength(4)
   const setUp = () => ({ model: mockModel(usingTools(toolCall('look'))), tools: { look: look() }, prompt: 'Hi' })
   const [plain, durable] = [setUp(), setUp()]

@@ -1,4 +1,4 @@
-/** Tests entities together with the job features that depend on the store. `test/runtime/entities` has the others. */
+/** Tests entities together with the job features that depend on the store. `test/api/entities` has the others. */
 import { defineEntity, defineJob, type HookInput, handle, handleEntity, PermanentError, retry } from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { describe, expect, it } from 'vitest'

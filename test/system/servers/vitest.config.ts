@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config'
 import { base } from '../../../vitest.config.ts'
 
 /** These tests depend on locking and catalog behaviour that differs between PostgreSQL versions. */
-const MIGRATION_TESTS = 'test/postgres/maintenance/{migration-locks,replica-identity}.test.ts'
+const MIGRATION_TESTS = 'test/{system,unit}/**/{migration-locks,replica-identity}.test.ts'
 const { setup } = JSON.parse(process.env.HOLDFAST_TEST_TARGET ?? '{}')
 const include = ['test/system/servers/target.suite.ts', ...(setup === 'postgres' ? [MIGRATION_TESTS] : [])]
 

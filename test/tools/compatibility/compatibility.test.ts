@@ -77,7 +77,7 @@ describe('the comparison of names', () => {
   })
 
   test('finds each kind of name in the real build', async () => {
-    expect(await surfaceOf(fileURLToPath(new URL('../..', import.meta.url)))).toEqual(
+    expect(await surfaceOf(fileURLToPath(new URL('../../..', import.meta.url)))).toEqual(
       expect.arrayContaining([
         'value of holdfast/testing: rehearse',
         'declaration of holdfast: Holdfast.enqueue',

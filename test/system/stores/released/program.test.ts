@@ -69,7 +69,7 @@ test('the program of a62bca5 runs as it did', async () => {
 })
 
 test('every folder of fixtures belongs to a listed release', () => {
-  const entries = readdirSync(new URL('.', import.meta.url), { withFileTypes: true })
+  const entries = readdirSync(new URL('../../../released', import.meta.url), { withFileTypes: true })
   const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
   expect(folders.toSorted()).toEqual(RELEASES.map(({ commit }) => commit).toSorted())
 })
