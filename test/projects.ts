@@ -66,7 +66,13 @@ const LINUX_ONLY = [
     (name) => `system/${name}`,
   ),
   ...['fleet', 'postgres', 'redis', 'sqlite', 'transactional'].map((name) => `system/stores/${name}`),
-  ...['system/docs/order-machine', 'system/pool/libraries', 'tools/package', 'tools/test-command'],
+  ...[
+    'system/docs/order-machine',
+    'system/pool/libraries',
+    'tools/package',
+    'tools/test-command',
+    'unit/actors/pool/browser-folders',
+  ],
   ...ONE_BACKEND,
   ...SERVER_HELPERS,
 ]

@@ -1,10 +1,9 @@
 /** Runs every command against a SQLite file and checks its exit code, its text output and its JSON. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
+import { connect, defineJob, handle, retry } from 'holdfast'
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { NO_LIMITS } from '#dist/src/backends/shared/limits.js'
-import { findJob } from '#dist/src/cli/input/find-job.js'
 import { pauseText } from '#dist/src/cli/output/policy.js'
 import { runCli, runInProcess, startCli, temporaryFolder } from '../../support/cli.ts'
 import { eventually } from '../../support/event.ts'
@@ -196,15 +195,6 @@ describe('commands', () => {
       code: 2,
       stderr: expect.stringMatching(/JOB_NOT_FOUND/),
     })
-  })
-
-  it('lists the candidates for an ambiguous ID suffix', async () => {
-    const jobs = ['a/01JDY5ABCDEFGHJKMNPQRSTVWX', 'b/01JDY5ABCDEFGHJKMNPQRSTVWX'].map((id) => ({ id }))
-    const store = { list: async () => ({ jobs, cursor: null }) } as unknown as Holdfast
-    await expect(findJob(store, 'STVWX0')).resolves.toBe('STVWX0')
-    await expect(findJob(store, 'RSTVWX')).rejects.toThrow(
-      `2 jobs have an id that ends with RSTVWX: ${jobs[0]?.id}, ${jobs[1]?.id}`,
-    )
   })
 
   it('workers lists the workers, and explain shows what blocks a job', async () => {

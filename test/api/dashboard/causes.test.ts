@@ -1,46 +1,10 @@
 /** Tests how dead letters are grouped by cause and counted. */
 import { defineJob, type Failure, handle } from 'holdfast'
-import { describe, expect, test } from 'vitest'
-import { applicationFrame, causeOf, normalizeMessage } from '#dist/src/dashboard/causes.js'
+import { expect, test } from 'vitest'
 import type { Causes, Jobs } from '#dist/src/dashboard/job-api.js'
-import { CauseCounter } from '#dist/src/dashboard/server/dead-letters/cause-count.js'
 import { ask, createFixture } from '../../support/dashboard.ts'
 import { eventually } from '../../support/event.ts'
 import * as protocol from '../../support/protocol.ts'
-
-describe('normalizeMessage replaces numbers, IDs and quoted strings', () => {
-  test.each([
-    ['ECONNREFUSED smtp for user 4711', 'ECONNREFUSED smtp for user ‹n›'],
-    ['connect ECONNREFUSED 127.0.0.1:5432', 'connect ECONNREFUSED ‹n›'],
-    ["Cannot read properties of undefined (reading 'id')", 'Cannot read properties of undefined (reading ‹…›)'],
-    ['no user "anna", only “ben” and `carl`', 'no user ‹…›, only ‹…› and ‹…›'],
-    ["the user's card can't be read", "the user's card can't be read"],
-    ['order 8f14e45f-ceea-4e7a-9b1c-0123456789ab: gone', 'order ‹n›: gone'],
-    ['mail to anna.smith@example.com bounced', 'mail to ‹…› bounced'],
-    ['job mail/01JAAAAAAAAAAAAAAAAAAAAAAA failed after 12.5s', 'job ‹n› failed after ‹n›'],
-    ['S3 said 503 over HTTP2', 'S3 said ‹n› over HTTP2'],
-    ['took 3 ms\nand then more', 'took ‹n› ms'],
-    ['', ''],
-  ])('%s', (message, normalized) => expect(normalizeMessage(message)).toBe(normalized))
-})
-
-test('applicationFrame returns the first frame outside packages and Node, without its line number', () => {
-  const stack = (...frames: string[]): string =>
-    ['TypeError: x', ...frames.map((frame) => `    at ${frame}`)].join('\n')
-  expect(
-    applicationFrame(
-      stack(
-        'get (node:internal/url:9:1)',
-        'parse (/app/node_modules/zod/x.js:1:2)',
-        'async syncOne (file:///app/dist/crm.js:10:5)',
-      ),
-    ),
-  ).toBe('syncOne (crm.js)')
-  expect(applicationFrame(stack('file:///app/dist/crm.js:10:5'))).toBe('crm.js')
-  expect(applicationFrame(stack('run (/app/worker-4F2A91BC.js:1:22)'))).toBe('run (worker.js)')
-  expect(applicationFrame(stack('new Promise (<anonymous>)'))).toBeNull()
-  expect(applicationFrame(undefined)).toBeNull()
-})
 
 const failures: readonly ((id: number) => Failure)[] = [
   (id) => ({ code: 'ECONNREFUSED', message: `smtp for user ${id}` }),
@@ -97,24 +61,6 @@ test('groups 2,000 dead letters with three errors into three causes that can fil
   await client.close()
 })
 
-test('keeps at most 1,000 causes and counts the rest as other', () => {
-  const count = new CauseCounter()
-  const name = (index: number): string =>
-    index.toString(26).replace(/\d/g, (digit) => 'qrstuvwxyz'[Number(digit)] ?? '')
-  const base = { ...protocol.definition(), state: 'dlq', finishedAt: 5, dlqCode: 'X' } as never as Parameters<
-    typeof count.add
-  >[0]
-  for (let index = 0; index < 3_000; index += 1)
-    count.add({
-      ...base,
-      lastFailure: { code: 'X', message: `${name(index)} ${'ab'.repeat(index % 60)}${'c'.repeat(index % 50)}` },
-    })
-  const causes = count.list({ isVisible: () => true, type: null, nowMs: 5 })
-  expect(causes.length).toBeLessThanOrEqual(1_001)
-  expect(causes[0]).toMatchObject({ id: 'other', count: 2_000 })
-  expect(causes.reduce((sum, cause) => sum + cause.count, 0)).toBe(3_000)
-})
-
 test('shows the exact message if it is identical for all jobs of a cause', async () => {
   const { client, source } = createFixture()
   const refused = handle(defineJob('mail'), () => Promise.reject(new Error('SMTP: 554 5.7.1 denied')))
@@ -126,9 +72,4 @@ test('shows the exact message if it is identical for all jobs of a cause', async
   }, 'the scan is complete')
   expect(causes.map(({ text, count }) => [text, count])).toEqual([['SMTP: 554 5.7.1 denied', 2]])
   await client.close()
-})
-
-test('derives the cause ID only from the normalized failure', () => {
-  expect(causeOf({ code: 'A', message: 'no 1' })).toEqual(causeOf({ code: 'A', message: 'no 2' }))
-  expect(causeOf({ code: 'A', message: 'no 1' }).id).not.toBe(causeOf({ code: 'B', message: 'no 1' }).id)
 })

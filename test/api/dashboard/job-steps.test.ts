@@ -1,7 +1,6 @@
 /** Tests the step routes and the layout of the step timeline. */
 import { afterAll, expect, test } from 'vitest'
 import type { Job, JobActionResult, JobSteps } from '#dist/src/dashboard/job-api.js'
-import { stepWaterfall } from '#dist/src/rules/steps/waterfall.js'
 import { ask, type CallOptions, createFixture } from '../../support/dashboard.ts'
 import { runOrders, stepped } from '../../support/stepped.ts'
 
@@ -65,19 +64,4 @@ test('includes suspensions in the state history', async () => {
   await client.retryNow(job)
   await runOrders(client)
   expect(await way()).toEqual(['queued 1', 'running 2', 'scheduled 1', 'queued 1', 'completed 1'])
-})
-
-test('shortens a week-long sleep, and draws parallel steps side by side', () => {
-  const WEEK = 604_800_000
-  const step = (at: number, durationMs: number) => ({ kind: 'step', at, durationMs, leaseEpoch: 1 }) as const
-  const bars = stepWaterfall(
-    [step(50, 50), step(100, 100), { ...step(100 + WEEK, WEEK), kind: 'sleep' }, step(200 + WEEK, 100)],
-    0,
-  )
-  expect(bars.map(({ place }) => place)).toEqual([
-    { from: 0, width: 50 / 230, isFolded: false },
-    { from: 0, width: 100 / 230, isFolded: false },
-    { from: 100 / 230, width: 30 / 230, isFolded: true },
-    { from: 130 / 230, width: 100 / 230, isFolded: false },
-  ])
 })

@@ -5,7 +5,6 @@ import { deflateSync, inflateSync } from 'node:zlib'
 import { type Codec, connect, handle, inThread } from 'holdfast'
 import { type EncryptionOptions, encryption } from 'holdfast/encryption'
 import { describe, expect, it } from 'vitest'
-import { UnreadableJobs } from '#dist/src/actors/attempt/unreadable-jobs.js'
 import { rejection } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { echo, keyed, MODULE } from '../../support/suites/codec/workload.ts'
@@ -102,24 +101,5 @@ describe('the codec option', () => {
     expect(await rejection(hf.enqueue(echo, 1))).toMatchObject({ code: 'INVALID_PAYLOAD', details: { field: 'codec' } })
     expect((await hf.list()).jobs).toEqual([])
     await hf.close()
-  })
-
-  it('spreads a large unreadable backlog over five minutes, and stops reporting it later', () => {
-    let now = 0
-    const warnings: unknown[] = []
-    const jobs = new UnreadableJobs(
-      { now: () => now, monotonic: () => now },
-      (fields) => void warnings.push(fields),
-      () => {},
-    )
-    const error = { code: 'VALUE_UNREADABLE', message: 'no key', details: {} }
-    const delays = Array.from({ length: 30_000 }, () =>
-      jobs.report({ id: 'q/1', type: 'echo' } as never, error as never),
-    )
-    expect([delays[0], delays[100], delays.at(-1)]).toEqual([5_000, 6_000, 300_000])
-    expect(warnings[0]).toMatchObject({ code: 'VALUE_UNREADABLE', job_id: 'q/1', err: 'no key' })
-    expect(jobs.heartbeatFields()).toEqual({ unreadableTypes: ['echo'] })
-    now = 600_000
-    expect(jobs.heartbeatFields()).toEqual({})
   })
 })

@@ -1,6 +1,5 @@
 /** Tests how progress and log lines are buffered, written and retried. Runs in virtual time. */
 import { describe, expect, it } from 'vitest'
-import { AttemptUpdates } from '#dist/src/actors/attempt/attempt-updates.js'
 import type { JobUpdate, Request } from '#dist/src/backends/protocol/index.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import { handle } from '#dist/src/definitions/handler.js'
@@ -97,18 +96,6 @@ describe('job updates', () => {
     })
     expect(virtual.written.map(({ update }) => update.lines.length)).toEqual([100])
     expect((await virtual.client.logs(id)).at(-1)?.msg).toBe('line 49999')
-  })
-
-  it('buffer at most twice the retained number of log lines', () => {
-    const owner = { maxLogLines: 10, onBufferChanged: () => {}, onBufferClosed: () => {}, mayWrite: () => false }
-    const updates = new AttemptUpdates({ id: 'default/1', token: '1:w:n.0' }, owner, () => {})
-    for (let line = 0; line < 1_000; line += 1) {
-      updates.log(String(line))
-      expect((Reflect.get(updates, 'lines') as unknown[]).length).toBeLessThanOrEqual(20)
-    }
-    expect(updates.take()?.lines.map(({ number }) => number)).toEqual(
-      Array.from({ length: 10 }, (_, index) => 991 + index),
-    )
   })
 
   it('are retried after a failure, and each log line is stored once', async () => {

@@ -1,14 +1,13 @@
 /** Tests how long a worker waits for a store that keeps reporting a due backlog. */
 import { expect, test } from 'vitest'
-import { DUE_BACKLOG_WAIT_MS, DueBacklogWait } from '#dist/src/actors/dispatch/due-backlog-wait.js'
+import { DUE_BACKLOG_WAIT_MS } from '#dist/src/actors/dispatch/due-backlog-wait.js'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { ClaimedJob, ClaimResult, Request } from '#dist/src/backends/protocol/index.js'
+import type { ClaimResult, Request } from '#dist/src/backends/protocol/index.js'
 import { defineJob, handle } from '#dist/src/index.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const EMPTY: ClaimResult = { jobs: [], more: false, dueInMs: null, deadlined: [] }
 const BACKLOG: ClaimResult = { ...EMPTY, more: true, dueBacklogs: ['default'] }
-const fullClaimOf = (queue: string): ClaimResult => ({ ...EMPTY, more: true, jobs: [{ queue } as ClaimedJob] })
 
 test('a worker logs a warning and starts jobs if the due backlog never ends', async () => {
   const task = defineJob('task')
@@ -29,18 +28,4 @@ test('a worker logs a warning and starts jobs if the due backlog never ends', as
   await world.run(world.time + 5_000, () => false)
   expect(warnings).toMatchObject([{ code: 'DUE_BACKLOG', queues: ['default'] }])
   await settledAt(world, client.close())
-})
-
-test.each([
-  ['ends when no jobs are left', EMPTY, undefined],
-  ['ends when the queue returns jobs in order', fullClaimOf('default'), undefined],
-  ['continues while other queues fill the claims', fullClaimOf('other'), { ignoresDueBacklogs: true }],
-])('the wait for a due backlog %s', (_name, reply, claimFields) => {
-  let time = 0
-  const wait = new DueBacklogWait({ now: () => time, monotonic: () => time }, () => {})
-  wait.recordReply(BACKLOG)
-  time += DUE_BACKLOG_WAIT_MS
-  wait.recordReply(reply)
-  wait.recordReply(BACKLOG)
-  expect(wait.nextClaimFields()).toEqual(claimFields)
 })

@@ -4,12 +4,10 @@ import { join } from 'node:path'
 import { connect, defineJob, type Handler, handle, inThread, type JobHandle, type WorkerOptions } from 'holdfast'
 import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readWorker, writeWorker } from '#dist/src/backends/shared/worker-record.js'
 import { delay } from '#dist/src/core/clock.js'
 import { cliOnFile, temporaryFolder } from '../../support/cli.ts'
 import { eventually } from '../../support/event.ts'
 import { valueIn } from '../../support/observe/exposition.ts'
-import { heartbeatOf } from '../../support/protocol.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const [big, small, plain] = [defineJob<number>('big'), defineJob<number>('small'), defineJob<number>('plain')]
@@ -58,14 +56,6 @@ describe('a heartbeat', () => {
     expect((await explain(await add(big))).blockers).toMatchObject([{ kind: 'no_capacity' }])
     const [seen] = await settled(client.workers())
     expect(JSON.stringify(seen?.limitedHandlers).length).toBeLessThanOrEqual(8_192)
-  })
-
-  it('is read without the new fields, and with malformed ones', () => {
-    const read = (fields: object) => readWorker('w', writeWorker({ ...heartbeatOf('w'), ...fields }), 0)
-    const expected = { ...heartbeatOf('w'), heartbeatAgoMs: 0 }
-    expect(read({})).toEqual([expected])
-    const malformed = { memoryMb: 'much', resources: 3, pools: [null, { kind: 'vm' }], limitedHandlers: [{ type: 1 }] }
-    expect(read(malformed)).toEqual([{ ...expected, pools: [], limitedHandlers: [] }])
   })
 })
 

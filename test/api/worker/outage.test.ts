@@ -5,7 +5,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
-import { limitWarnings } from '#dist/src/core/warnings.js'
 import { handle } from '#dist/src/definitions/handler.js'
 import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { codeOf, gate } from '../../support/event.ts'
@@ -223,31 +222,6 @@ describe('the log', () => {
       expect(coded.length + omitted).toBeGreaterThan(errors.length)
     },
   )
-
-  it('limits each warning code separately, passes warnings without a code, and counts the suppressed ones', () => {
-    const lines: unknown[] = []
-    let now = 5
-    const warn = limitWarnings((fields, message) => lines.push([fields, message]), { monotonic: () => now })
-    warn({ code: 'A' }, 'first')
-    warn({ code: 'A' }, 'left out')
-    warn({ code: 'B' }, 'another')
-    warn({ job_id: 'x' }, 'one')
-    warn({ job_id: 'x' }, 'two')
-    now = 1_004
-    warn({ code: 'A' }, 'left out')
-    now = 1_005
-    warn({ code: 'A' }, 'second')
-    now = 3_000
-    warn({ code: 'A' }, 'third')
-    expect(lines).toEqual([
-      [{ code: 'A' }, 'first'],
-      [{ code: 'B' }, 'another'],
-      [{ job_id: 'x' }, 'one'],
-      [{ job_id: 'x' }, 'two'],
-      [{ code: 'A', left_out: 2 }, 'second'],
-      [{ code: 'A' }, 'third'],
-    ])
-  })
 })
 
 describe('a store that another process has locked', () => {

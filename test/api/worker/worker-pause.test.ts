@@ -1,8 +1,6 @@
 /** The races of `worker.pause()` with claims, handlers and a shutdown, in virtual time. */
 import { defineJob, type Handler, handle, handleBatch, type Middleware, type WorkerOptions } from 'holdfast'
 import { expect, it } from 'vitest'
-import type { Heartbeat } from '#dist/src/backends/protocol/index.js'
-import { writeWorker } from '#dist/src/backends/shared/worker-record.js'
 import { delay } from '#dist/src/core/clock.js'
 import { losingReplies } from '../../support/faulty-backend.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
@@ -107,8 +105,4 @@ it('waits for a running job until resume() or stop()', async () => {
   await settle(Promise.all([second, worker.stop({ deadline: 0 }), worker.pause()]))
   await expect(worker.resume()).rejects.toMatchObject({ code: 'CLOSED' })
   expect(await countsAfter(0)).toMatchObject({ queued: 3 })
-})
-
-it('is stored as stopping, for releases that know no pause', () => {
-  expect(JSON.parse(writeWorker({ isStopping: false, isPaused: true } as Heartbeat)).isStopping).toBe(true)
 })

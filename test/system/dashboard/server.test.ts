@@ -1,13 +1,10 @@
 /** Tests the dashboard's request handler, both directly and over `node:http`. */
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { connect, type DashboardOptions, type Holdfast } from 'holdfast'
 import { toNodeHandler } from 'holdfast/node'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { createRoutes } from '#dist/src/dashboard/server/server.js'
-import { createFixture } from '../../support/dashboard.ts'
 import { createServer } from '../../support/http-server.mjs'
 
 let hf: Holdfast
@@ -136,12 +133,6 @@ describe('the data API', () => {
       inputs: false,
       has: { schedules: true, topics: true, streams: true, limits: true, graphs: true },
     })
-  })
-
-  test('has every route documented', () => {
-    const page = readFileSync(new URL('../../../docs/reference/dashboard-api.md', import.meta.url), 'utf8')
-    const named = [...page.matchAll(/`((?:GET|POST|DELETE) [a-z][\w/:-]*)`/g)].map(([, route]) => route)
-    expect(named.sort()).toEqual(Object.keys(createRoutes(createFixture().source)).sort())
   })
 
   test('finds a job even if a proxy has decoded the slash in its ID', async () => {

@@ -17,7 +17,6 @@ import { encryption } from 'holdfast/encryption'
 import { expect, onTestFinished, test } from 'vitest'
 import type { MovedJob } from '#dist/src/backends/protocol/index.js'
 import { lostCapabilities } from '#dist/src/cli/move/checks.js'
-import { labelOf } from '#dist/src/cli/move/mark.js'
 import { clientInternals } from '#dist/src/client/client-internals.js'
 import { runInProcess, temporaryFolder } from '../../support/cli.ts'
 import { retryUntil } from '../../support/event.ts'
@@ -165,11 +164,6 @@ test('rejects a memory store, a used target, the source as target, and wrong fla
   expect(await move(from, to, '--reopen', '--dry-run')).toMatchObject(failure('with --reopen'))
   expect([await isOpen(from), await isOpen(to)]).toEqual([true, true])
 })
-
-test.each(['postgres://me:secret@db/app', 'postgres://db/app?application_name=secret', 'redis://:a@secret@db:1/2'])(
-  'stores no password or parameter of %s',
-  (url) => expect(labelOf(url)).not.toContain('secret'),
-)
 
 test('recovers an expired lease', async () => {
   const { from, to } = await storeWithTwoJobs()

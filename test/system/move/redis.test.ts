@@ -3,9 +3,7 @@ import { defineJob, defineLimit, handle } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { MOVE_PAGE } from '#dist/src/backends/mover.js'
 import type { MovedJob, MovedQueue } from '#dist/src/backends/protocol/index.js'
-import { KEY_FATES } from '#dist/src/backends/redis/move/key-fates.js'
 import { moveStore } from '#dist/src/cli/move/move.js'
-import { Key } from '#dist/src/lua/key-map/keys.js'
 import { aclRules } from '../../../scripts/redis-commands.mjs'
 import { RedisCluster } from '../../support/servers/redis-cluster.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
@@ -46,10 +44,6 @@ async function filled(namespace: string, jobs: readonly MovedJob[], queues: read
   expect(await redisMiscounts(server, [namespace])).toEqual([])
   return { ...side, pages }
 }
-
-test('every kind of key is moved or listed otherwise', () => {
-  expect(Object.values(KEY_FATES).flat().sort()).toEqual(Object.keys(Key).sort())
-})
 
 test.each(['server', 'Cluster'])('a closed %s rejects connected clients, also for new names', async (kind) => {
   const connect = (options = {}) =>

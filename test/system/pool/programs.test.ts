@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, inThread, retry, type ThreadOptions } from 'holdfast'
 import { pino } from 'pino'
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { listProcesses, listWithPs, readProcessFile } from '#dist/src/core/programs/process-table.js'
+import { readProcessFile } from '#dist/src/core/programs/process-table.js'
 import { Child } from '../../support/child.ts'
 import { eventually, nextEvent, rejection } from '../../support/event.ts'
 import { requireLinux } from '../../support/platform.ts'
@@ -240,10 +240,4 @@ it('releases a job whose browser from setup() got the signal of a shutdown', asy
   process.kill(await pidOf('setup-browser'), 'SIGUSR2')
   await stopped
   expect(await hf.get(id)).toMatchObject({ state: 'queued', attempts: 0 })
-})
-
-it('lists the same process with ps as with the default method', () => {
-  const [own, withPs] = [listProcesses(), listWithPs()].map((table) => table.find(({ pid }) => pid === process.pid))
-  expect(withPs).toMatchObject({ parent: process.ppid, group: own?.group })
-  expect(withPs?.residentKb).toBeGreaterThan(10_000)
 })

@@ -1,7 +1,7 @@
 /** Runs `holdfast doctor` on stores with problems. It must name each problem, give advice and set the exit code. */
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
-import { connect, defineJob, HoldfastError, handle } from 'holdfast'
+import { connect, defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   ALL_FORMS,
@@ -9,8 +9,6 @@ import {
   NEEDED_COMMANDS,
   STREAM_COMMANDS,
 } from '#dist/src/backends/redis/connection/rights.js'
-import { OpenError } from '#dist/src/cli/command.js'
-import { describeError } from '#dist/src/cli/failure.js'
 import { aclRules, CONDITIONAL, redisCommands } from '../../../scripts/redis-commands.mjs'
 import { runInProcess } from '../../support/cli.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
@@ -408,17 +406,6 @@ it('gives only a note for the durability of a memory store', async () => {
 })
 
 describe('a store that cannot be opened', () => {
-  const opening = (code: ConstructorParameters<typeof HoldfastError>[0], details = {}) =>
-    describeError(new OpenError('', { cause: new HoldfastError(code, 'as said', { details }) })).code
-
-  it('exits with 1 for a transient error and with 2 for a wrong URL', () => {
-    expect(opening('STORE_UNAVAILABLE', { server: 'localhost:1' })).toBe(1)
-    expect(opening('STORE_TIMEOUT')).toBe(1)
-    expect(opening('STORE_UNAVAILABLE', { path: '/no/such/folder' })).toBe(2)
-    expect(opening('STORE_DENIED', { server: 'localhost:1' })).toBe(2)
-    expect(opening('INVALID_URL')).toBe(2)
-  })
-
   it('reports an unreachable server', async () => {
     const url = `redis://127.0.0.1:${await freePort()}`
     const [stats, examined] = await Promise.all([runInProcess(['stats'], { HOLDFAST_URL: url }), doctor(url)])

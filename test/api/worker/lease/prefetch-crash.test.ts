@@ -10,8 +10,7 @@ import {
 } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { isSuspect, mayPrefetch } from '#dist/src/backends/prefetch-rules.js'
-import { decideExpiry } from '#dist/src/backends/rules.js'
+import { isSuspect } from '#dist/src/backends/prefetch-rules.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { over } from '../../../support/faulty-backend.ts'
 import { silent } from '../../../support/silent.ts'
@@ -206,20 +205,6 @@ it('a worker prefetches last attempts if its prefetch option is set', async () =
   await add(200, ONE_ATTEMPT)
   expect(await run()).toMatchObject({ completed: 200 })
   expect(claimLimits.slice(0, 3)).toEqual([SLOTS, SLOTS + 50, SLOTS + 50])
-})
-
-it('a crash neither dead-letters a job that may be prefetched nor makes it a suspect', () => {
-  const limits = [1, 2, 3, 4, 5]
-  const jobs = limits.flatMap((maxAttempts) =>
-    limits.flatMap((maxCrashes) =>
-      limits.flatMap((attempt) => [0, 1, 2].map((crashes) => ({ attempt, maxAttempts, crashes, maxCrashes }))),
-    ),
-  )
-  for (const job of jobs) {
-    const isRequeued = decideExpiry(job, false).next === 'requeue'
-    const isHarmless = isRequeued && !isSuspect({ ...job, attempt: job.attempt + 1, crashes: job.crashes + 1 })
-    expect(mayPrefetch(job, 'safe'), JSON.stringify(job)).toBe(isHarmless)
-  }
 })
 
 it('last attempts use all slots again as soon as a handler waits', async () => {

@@ -4,7 +4,6 @@
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { CLAIM_PAUSE_MS } from '#dist/src/actors/dispatch/quarantine.js'
-import { isSuspect } from '#dist/src/backends/prefetch-rules.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
 import { type Gate, gate } from '../../../support/event.ts'
@@ -17,22 +16,6 @@ import { virtualClient } from '../../../support/virtual-client.ts'
 
 const task = defineJob<string>('task', { maxCrashes: 3 })
 const OPTIONS = { maxAttempts: 5 }
-
-describe('isSuspect', () => {
-  const budget = { crashes: 0, maxCrashes: 3, attempt: 1, maxAttempts: 7 }
-  it.each([
-    ['that has not run', {}, false],
-    ['that has crashed once', { crashes: 1, attempt: 2 }, false],
-    ['that has crashed twice in a row', { crashes: 2, attempt: 3 }, true],
-    ['that has crashed twice in a row with a high maxCrashes', { crashes: 2, attempt: 3, maxCrashes: 20 }, true],
-    ['that is one crash away from maxCrashes', { crashes: 1, attempt: 2, maxCrashes: 2 }, true],
-    ['that has crashed and is on its last attempt', { crashes: 1, attempt: 7 }, true],
-    ['that has maxCrashes 1 and has not crashed', { maxCrashes: 1 }, false],
-    ['that is on its last attempt without a crash', { attempt: 7 }, false],
-  ])('a job %s', (_name, changes, expected) => {
-    expect(isSuspect({ ...budget, ...changes })).toBe(expected)
-  })
-})
 
 interface Run {
   readonly input: string

@@ -8,7 +8,6 @@ import { connect, type Holdfast } from 'holdfast'
 import { Pool, type PoolConfig } from 'pg'
 import { pino } from 'pino'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
-import { targetOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { Child } from '../../../support/child.ts'
 import { retryUntil } from '../../../support/event.ts'
 import { expectEventually } from '../../../support/expect-eventually.ts'
@@ -122,18 +121,6 @@ it('all namespaces on one pool share one thread, one lease connection and one LI
   await retryUntil(async (see) => see(await count('holdfast leases')) === 0, 'nothing is left')
   await expectEventually(async () => (await count('shared')) - pool.totalCount).toBe(0)
   expect(pool.listenerCount('error')).toBe(0)
-})
-
-it("reads a pool's TLS key and password, which the driver hides", async () => {
-  const ssl = { ca: 'ca', key: 'key', cert: 'cert' }
-  const pool = new Pool({ host: 'h', port: 7, user: 'u', password: 's3cr3t', database: 'd', ssl })
-  expect(structuredClone(targetOfPool(pool))).toMatchObject({
-    target: { endpoints: [{ host: 'h', port: 7 }], user: 'u', password: 's3cr3t', database: 'd' },
-    tls: { ca: 'ca', key: 'key', cert: 'cert' },
-  })
-  for (const config of [{ stream: () => {} }, { connectionString: 'postgres://h?unknown=1' }, { Client: class {} }]) {
-    expect(targetOfPool(new Pool(config as never))).toBeNull()
-  }
 })
 
 it('loads only the listed packages in an idle worker and its lease thread', async () => {

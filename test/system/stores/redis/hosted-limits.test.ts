@@ -1,9 +1,7 @@
 /** Tests Redis services that limit their requests, or whose Lua lacks a function. */
-import { readdirSync, readFileSync } from 'node:fs'
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it, vi } from 'vitest'
 import { Connection } from '#dist/src/backends/redis/connection/connection.js'
-import { LUA_FUNCTIONS } from '#dist/src/backends/redis/connection/lua-check.js'
 import { open, scriptOf } from '../../../support/redis/opening.ts'
 import { miscounts, RedisStage } from '../../../support/redis/stage.ts'
 
@@ -68,13 +66,4 @@ it.each([
     message: expect.stringContaining(problem),
   })
   expect(await server.command('DBSIZE')).toBe(0)
-})
-
-it('checks every library function that a script uses', () => {
-  const folder = new URL('../../../../src/lua/', import.meta.url)
-  const used = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.lua'))
-    .map((file) => readFileSync(new URL(file, folder), 'utf8').replace(/--.*/g, ''))
-    .flatMap((code) => code.match(/\b(?:redis|string|table|math)\.\w+/g) ?? [])
-  expect(used.filter((name) => !LUA_FUNCTIONS.includes(name))).toEqual([])
 })
