@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import manifest from './package.json' with { type: 'json' }
 import './scripts/certificates.mjs'
 import { ALONE, projectsOf, STORES } from './test/projects.ts'
 import { COLLECT_LESS, KEEP_MEMORY, OPTIMISE_LESS } from './test/support/tuning.mjs'
@@ -10,6 +11,11 @@ import { TEST_TIMEOUT_MS } from './test/support/wait.ts'
 
 // Tests run against what ships. HOLDFAST_DIST points them at another build, such as one with a planted bug.
 const dist = normalizePath(process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('./dist', import.meta.url)))
+const entryPoints = Object.entries(manifest.exports).flatMap(([subpath, entry]) =>
+  typeof entry === 'string'
+    ? []
+    : { find: new RegExp(`^holdfast${subpath.slice(1)}$`), replacement: entry.default.replace('./dist', dist) },
+)
 
 /**
  * Slow files start first, so that none runs alone at the end. Vitest's own order is by file size, but a small file may
@@ -35,10 +41,7 @@ class SlowFirst extends BaseSequencer {
 /** The settings of every test run. The configurations in test/system/servers and test/system/runtimes add their own files. */
 export const base = defineConfig({
   resolve: {
-    alias: [
-      { find: /^holdfast$/, replacement: `${dist}/src/index.js` },
-      { find: /^#dist\//, replacement: `${dist}/` },
-    ],
+    alias: [...entryPoints, { find: /^#dist\//, replacement: `${dist}/` }],
   },
   test: {
     // Let Node load the build directly, so that it is not transformed again for each test file.

@@ -1,5 +1,5 @@
 /** Sends random messages to the accounts of `bank.mjs`, and checks their final states against what was sent. */
-import * as holdfast from '#dist/src/index.js'
+import * as holdfast from 'holdfast'
 import { defineBank, KINDS, OPENING_BALANCE } from './bank.mjs'
 import type { SeededRandom } from './simulation/random.ts'
 

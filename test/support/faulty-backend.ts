@@ -1,8 +1,9 @@
 /** Backend wrappers that simulate network faults or observe replies. */
+
+import { HoldfastError } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
-import { localSubscription } from '#dist/src/backends/shared/local.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
+import { localSubscription } from './port.ts'
 
 /** The same store, with some members replaced. */
 export function over(backend: Backend, changes: Partial<Backend>): Backend {

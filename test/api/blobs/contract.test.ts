@@ -1,8 +1,8 @@
 /** Runs the blob store contract on a folder. test/system/slow/s3 runs it on a bucket. */
 import { chmodSync, mkdtempSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileBlobs } from 'holdfast/blobs'
 import { expect, onTestFinished, test } from 'vitest'
-import { fileBlobs } from '#dist/src/integrations/blobs/blobs.js'
 import { blobStoreContract } from '../../support/blobs/contract.suite.ts'
 import { temporaryFolder } from '../../support/cli.ts'
 import { requirePosix } from '../../support/platform.ts'

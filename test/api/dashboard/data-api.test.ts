@@ -1,17 +1,12 @@
 /** Tests the data API for queues, workers, schedules, topics and streams on the memory store. */
 
-import { connect, defineJob, type Holdfast, handle } from 'holdfast'
+import { connect, defineJob, type Holdfast, HoldfastError, handle } from 'holdfast'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
-import { connectWith } from '#dist/src/client/client.js'
-import { systemClock, systemTimers } from '#dist/src/core/clock.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { systemRandom } from '#dist/src/core/random.js'
 import type { Overview, QueueDetail, Queues, Schedules, Streams, Topics, Workers } from '#dist/src/dashboard/api.js'
 import type { Jobs } from '#dist/src/dashboard/job-api.js'
-import { readInput } from '#dist/src/dashboard/server/operations/operation-request.js'
 import { eventually, gate } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
+import { connectWith, MemoryBackend, readInput, systemClock, systemRandom, systemTimers } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 
 let hf: Holdfast

@@ -1,10 +1,10 @@
 /** Tests the routes for a single job: its details, values and logs, and their redaction. */
 import { defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { toJson } from '#dist/src/core/values/json-value.js'
 import type { Job, JobLogs, JobValues } from '#dist/src/dashboard/job-api.js'
 import { ask, createFixture } from '../../support/dashboard.ts'
 import { failureOf } from '../../support/failure-of.ts'
+import { toJson } from '../../support/port.ts'
 
 const { client, source } = createFixture()
 const SECRET = 'anna@example.com'

@@ -1,4 +1,4 @@
-/** Tests the step routes and the layout of the step timeline. */
+/** Tests the step routes. */
 import { afterAll, expect, test } from 'vitest'
 import type { Job, JobActionResult, JobSteps } from '#dist/src/dashboard/job-api.js'
 import { ask, type CallOptions, createFixture } from '../../support/dashboard.ts'

@@ -1,10 +1,9 @@
 /** Tests the hooks that a job gets from a worker's definition while the store rejects some calls. */
-import { defineJob, handle, retry } from 'holdfast'
+import { defineJob, HoldfastError, handle, retry } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
-import { delay } from '#dist/src/core/clock.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { charge, decline, refund } from '../../support/hooks.ts'
+import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const OUTAGE_MS = 30_000

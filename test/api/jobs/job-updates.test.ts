@@ -1,10 +1,9 @@
 /** Tests how progress and log lines are buffered, written and retried. Runs in virtual time. */
+
+import { defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { JobUpdate, Request } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { handle } from '#dist/src/definitions/handler.js'
 import type { JobContext } from '#dist/src/definitions/job-context.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: O5, O6.

@@ -1,4 +1,4 @@
-/** Tests the parsing of retention options: short and long forms, ages, counts, queues and invalid values. */
+/** Tests that invalid retention options are rejected. */
 import { connect } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, rejection } from '../../support/event.ts'

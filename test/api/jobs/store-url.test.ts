@@ -1,4 +1,4 @@
-/** Tests store URLs from `.env` files, `URL` objects and module paths. */
+/** Tests store URLs that come from module paths. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,9 +1,10 @@
 /** Tests how long a worker waits for a store that keeps reporting a due backlog. */
+
+import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
-import { DUE_BACKLOG_WAIT_MS } from '#dist/src/actors/dispatch/due-backlog-wait.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { ClaimResult, Request } from '#dist/src/backends/protocol/index.js'
-import { defineJob, handle } from '#dist/src/index.js'
+import { DUE_BACKLOG_WAIT_MS } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const EMPTY: ClaimResult = { jobs: [], more: false, dueInMs: null, deadlined: [] }

@@ -1,11 +1,8 @@
 /** Tests the behaviour of `ctx.emit` that does not depend on the store: isolation modes, limits and slow writes. */
-import { connect, defineJob, type Holdfast, handle, handleBatch, type JobContext } from 'holdfast'
+import { connect, defineJob, type Holdfast, HoldfastError, handle, handleBatch, type JobContext } from 'holdfast'
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { JobUpdate, MessageType, Request } from '#dist/src/backends/protocol/index.js'
-import { connectWith } from '#dist/src/client/client.js'
-import { delay } from '#dist/src/core/clock.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { gate } from '../../support/event.ts'
 import {
   attemptsAndValues,
@@ -18,6 +15,7 @@ import {
   sceneHandler,
   WORKFLOW_OUTPUT,
 } from '../../support/live-output.ts'
+import { connectWith, delay } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'

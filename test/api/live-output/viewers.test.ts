@@ -1,11 +1,10 @@
 /** Tests how viewers share reads, survive outages and stop. The tests run in virtual time. */
-import { handle } from 'holdfast'
+import { HoldfastError, handle } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { Request } from '#dist/src/backends/protocol/index.js'
-import { delay } from '#dist/src/core/clock.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { codeOf, rejection } from '../../support/event.ts'
 import { beforeCalls, collectValues, emits, range } from '../../support/live-output.ts'
+import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: O13.

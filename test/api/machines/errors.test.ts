@@ -1,4 +1,6 @@
 /** The machines and values that are rejected, and the errors that a machine throws or stores. */
+
+import { defineMachine, handleMachine, testMachine } from 'holdfast/xstate'
 import { describe, expect, test } from 'vitest'
 import {
   assign,
@@ -15,7 +17,6 @@ import {
   sendTo,
   spawnChild,
 } from 'xstate'
-import { defineMachine, handleMachine, testMachine } from '#dist/src/integrations/xstate/index.js'
 import { start, states, unstubbed } from '../../support/xstate/start.ts'
 
 const errorWith = (code: string, text: string): unknown =>

@@ -1,7 +1,8 @@
 /** Runs typical machines on a worker and in XState, and compares their snapshots after every step. */
+
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { expect, test } from 'vitest'
 import { type AnyActorRef, type AnyMachineSnapshot, createActor, SimulatedClock } from 'xstate'
-import { defineMachine, durableActor, handleMachine } from '#dist/src/integrations/xstate/index.js'
 import { CrashingWorker } from './differential/crashing-worker.ts'
 import { EXAMPLES, MINUTE } from './examples.ts'
 

@@ -1,7 +1,8 @@
 /** Finished children, imported snapshots and resumed instances, with virtual time. */
+
+import { defineMachine, testMachine } from 'holdfast/xstate'
 import { expect, test, vi } from 'vitest'
 import { assign, createActor, createMachine, sendTo, spawnChild, toPromise, waitFor } from 'xstate'
-import { defineMachine, testMachine } from '#dist/src/integrations/xstate/index.js'
 import { start, states } from '../../support/xstate/start.ts'
 
 test.each([

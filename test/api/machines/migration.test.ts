@@ -1,8 +1,8 @@
 /** Continues a stored instance under a changed machine. */
 import { defineJob } from 'holdfast'
+import { fromJob, type MachineTest, type StoredSnapshot } from 'holdfast/xstate'
 import { describe, expect, test } from 'vitest'
 import { assign, createMachine, fromPromise, fromTransition, sendTo } from 'xstate'
-import { fromJob, type MachineTest, type StoredSnapshot } from '#dist/src/integrations/xstate/index.js'
 import { type Config, start, states, unstubbed } from '../../support/xstate/start.ts'
 
 type Migrate = (snapshot: StoredSnapshot) => StoredSnapshot

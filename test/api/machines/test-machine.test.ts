@@ -1,8 +1,9 @@
 /** `testMachine`, as an application's tests use it. */
+
+import { defineJob } from 'holdfast'
+import { defineMachine, fromJob, jobContext, testMachine } from 'holdfast/xstate'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { assign, createMachine, emit, fromPromise, setup } from 'xstate'
-import { defineJob } from '#dist/src/index.js'
-import { defineMachine, fromJob, jobContext, testMachine } from '#dist/src/integrations/xstate/index.js'
 import { start, states, unstubbed } from '../../support/xstate/start.ts'
 
 const order = states({

@@ -1,9 +1,8 @@
 /** Tests how `health()` judges a worker: by the results of its own claims, and by whether it is stalled or blocked. */
-import { defineJob, handle } from 'holdfast'
+import { defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Request } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: W9.

@@ -8,11 +8,11 @@ import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { Counter, Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { METRICS } from '#dist/src/observe/metrics/metric-list.js'
 import { startCli, temporaryFolder } from '../../support/cli.ts'
 import { eventually, rejection } from '../../support/event.ts'
 import { linesOf, valueIn } from '../../support/observe/exposition.ts'
 import { requirePosix } from '../../support/platform.ts'
+import { collectorOf, importRegistryCopy, METRICS } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
@@ -189,8 +189,7 @@ describe('a registry', () => {
 
   it('is shared by two copies of the package', async () => {
     const registry = new Registry()
-    const copy = new URL(`${import.meta.resolve('#dist/src/observe/metrics/registry.js')}?copy`).href
-    const { collectorOf } = (await import(copy)) as typeof import('#dist/src/observe/metrics/registry.js')
+    const { collectorOf } = await importRegistryCopy()
     collectorOf(registry)
       .tallyOf('default')
       .lost({ queue: 'mail', type: 'mail.send' } as never)
@@ -199,7 +198,6 @@ describe('a registry', () => {
   })
 
   it('keeps the method names that clients of the previous release call on a shared registry', async () => {
-    const { collectorOf } = await import('#dist/src/observe/metrics/registry.js')
     const tally = collectorOf(new Registry()).tallyOf('default')
     const released = [
       'declare',

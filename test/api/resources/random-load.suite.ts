@@ -3,9 +3,17 @@
  * and crashes. No attempt may start beyond a limit, and every job must finish while small jobs keep coming.
  * A second test mixes models that load slowly and hold memory or a device.
  */
-import { defineJob, handle, handleBatch, type JobContext, type ResizeOptions, retry, type Worker } from 'holdfast'
+import {
+  defineJob,
+  HoldfastError,
+  handle,
+  handleBatch,
+  type JobContext,
+  type ResizeOptions,
+  retry,
+  type Worker,
+} from 'holdfast'
 import { expect, it } from 'vitest'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { eventually } from '../../support/event.ts'
 import { losingReplies, over } from '../../support/faulty-backend.ts'
 import { seeds } from '../../support/seeds.ts'

@@ -2,11 +2,10 @@
  * Tests waiting for job results: how often the store is polled, what wakes a waiter, and timeouts. Runs in virtual
  * time.
  */
+
+import { defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: O2.

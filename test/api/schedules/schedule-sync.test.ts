@@ -2,10 +2,10 @@
 import { defineJob, type Holdfast, HoldfastError } from 'holdfast'
 import { pino } from 'pino'
 import { expect, test } from 'vitest'
-import { connectWith } from '#dist/src/client/client.js'
 import type { Schedules } from '#dist/src/dashboard/api.js'
 import { expectEventually } from '../../support/expect-eventually.ts'
 import { over } from '../../support/faulty-backend.ts'
+import { connectWith } from '../../support/port.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

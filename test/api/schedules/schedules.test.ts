@@ -2,11 +2,10 @@
  * Tests how a worker discovers and fires schedules, what that costs, and what happens when a tick is blocked. Runs in
  * virtual time.
  */
+
+import { defineJob, HoldfastError, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import type { ScheduleOptions } from '#dist/src/rules/schedules/options.js'
 import { codeOf } from '../../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'

@@ -10,9 +10,9 @@ import {
   PermanentError,
   retry,
 } from 'holdfast'
+import { rehearse } from 'holdfast/testing'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
-import { rehearse } from '#dist/src/integrations/testing/rehearse.js'
 import { silent } from '../../support/silent.ts'
 
 const task = defineJob<unknown>('task', { retry: retry.none() })

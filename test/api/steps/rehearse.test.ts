@@ -1,8 +1,8 @@
 /** Checks that `rehearse` skips waits, passes correct handlers at every crash point, and explains faults in others. */
 import { readFile } from 'node:fs/promises'
 import { defineJob, handle, type JobContext, retry } from 'holdfast'
+import { rehearse } from 'holdfast/testing'
 import { expect, test } from 'vitest'
-import { rehearse } from '#dist/src/integrations/testing/rehearse.js'
 
 const task = defineJob<unknown>('task', { retry: retry.fixed(3, '1h') })
 const CRASH = { crash: 'everywhere' } as const

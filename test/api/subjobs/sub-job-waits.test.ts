@@ -1,6 +1,7 @@
 /** Tests the time limits of the waits for sub-jobs, on the memory store and in virtual time. */
+
+import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
-import { defineJob, handle } from '#dist/src/index.js'
 import { codeOf } from '../../support/event.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

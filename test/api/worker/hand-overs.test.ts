@@ -1,4 +1,4 @@
-/** Checks that hand-overs between peers stay cheap, and that a locked queue or a stopping worker loses none. */
+/** Checks that hand-overs between peers stay cheap. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { seeds } from '../../support/seeds.ts'

@@ -1,12 +1,11 @@
 /**
  * Tests wake-ups, which only idle workers ask for, and the fallback poll. Also tests lease renewal after a failover.
  */
+
+import { defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend, HintListener } from '#dist/src/backends/backend.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { type Gate, gate } from '../../support/event.ts'
 import { type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 

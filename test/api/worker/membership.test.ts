@@ -1,9 +1,8 @@
 /** Tests worker heartbeats: one every five seconds, one in flight at a time, and a deregistration on stop. */
-import { connect, defineJob, handle } from 'holdfast'
+import { connect, defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Request } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { outcomeIn } from '#dist/src/core/series.js'
+import { outcomeIn } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 

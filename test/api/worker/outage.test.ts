@@ -2,11 +2,10 @@
  * Tests store outages: stop and close finish in time, no job is lost, and warnings are rate limited. Runs in virtual
  * time.
  */
+
+import { defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { codeOf, gate } from '../../support/event.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 

@@ -1,6 +1,7 @@
 /** Tests the warning about last attempts that a shutdown interrupts. */
+
+import { defineJob, handle, retry } from 'holdfast'
 import { expect, test } from 'vitest'
-import { defineJob, handle, retry } from '#dist/src/index.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 test('a shutdown names only the last attempts that are still running at its deadline', async () => {

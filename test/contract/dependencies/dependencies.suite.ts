@@ -1,13 +1,7 @@
 /** Tests job dependencies at the protocol level. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import {
-  CHILDREN_MAX,
-  type ClaimedJob,
-  type Dependency,
-  type Reply,
-  type Request,
-} from '#dist/src/backends/protocol/index.js'
+import type { ClaimedJob, Dependency, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import {
   due,
@@ -20,6 +14,7 @@ import {
   putAfter,
   registerChild,
 } from '../../support/dependencies.ts'
+import { CHILDREN_MAX } from '../../support/port.ts'
 import {
   cancelled,
   claim,

@@ -1,7 +1,6 @@
 /** Tests that `explain()` agrees with the job record and its attempts in every state. */
-import { defineJob, type Explanation, type Holdfast, handle, retry } from 'holdfast'
+import { defineJob, type Explanation, type Holdfast, HoldfastError, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { over } from '../../support/faulty-backend.ts'
 import { announce, claimOne, heartbeatOf, put, release, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'

@@ -1,9 +1,18 @@
 /** Tests the release of a job with a delay, and the `Snooze` and `RateLimited` errors that build on it. */
-import { defineJob, type Holdfast, handle, handleBatch, inThread, RateLimited, retry, Snooze } from 'holdfast'
+import {
+  defineJob,
+  type Holdfast,
+  HoldfastError,
+  handle,
+  handleBatch,
+  inThread,
+  RateLimited,
+  retry,
+  Snooze,
+} from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { codeOf, eventsOf, eventually, gate } from '../../support/event.ts'
 import { HOUR, QUEUE } from '../../support/keys.ts'
 import { claim, claimOne, history, put, release, sendAck, stored } from '../../support/protocol.ts'

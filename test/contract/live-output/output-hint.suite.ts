@@ -1,8 +1,9 @@
 /** Tests that a store notifies the listeners of a job when it stores the job's live output. */
 import { describe, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { type LeaseRef, outputHint } from '#dist/src/backends/protocol/index.js'
+import type { LeaseRef } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
+import { outputHint } from '../../support/port.ts'
 import { claimOne, put, release, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

@@ -1,7 +1,8 @@
 /** Tests the storage of live output at the protocol level. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { type LeaseRef, OUTPUT_PAGE_CHUNKS, type OutputChunk } from '#dist/src/backends/protocol/index.js'
+import type { LeaseRef, OutputChunk } from '#dist/src/backends/protocol/index.js'
+import { OUTPUT_PAGE_CHUNKS } from '../../support/port.ts'
 import { ACKS, claimOne, put, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

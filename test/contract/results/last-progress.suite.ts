@@ -1,8 +1,7 @@
 /** `ctx.lastProgress`: the progress that an earlier run has stored, however that run ended. */
-import { defineJob, handle, handleBatch, inThread, PermanentError, retry, Snooze } from 'holdfast'
+import { defineJob, HoldfastError, handle, handleBatch, inThread, PermanentError, retry, Snooze } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { gate } from '../../support/event.ts'
 import { losingReplies, over } from '../../support/faulty-backend.ts'
 import { claim } from '../../support/protocol.ts'

@@ -1,17 +1,16 @@
 /** Tests checkpoints, sleeps and signals at the protocol level. */
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import {
-  type Ack,
-  type AckResult,
-  type Checkpoint,
-  type ClaimedJob,
-  type JobSteps,
-  type LeaseRef,
-  type NewSignal,
-  SIGNALS_MAX,
-  STEPS_PAGE,
+import type {
+  Ack,
+  AckResult,
+  Checkpoint,
+  ClaimedJob,
+  JobSteps,
+  LeaseRef,
+  NewSignal,
 } from '#dist/src/backends/protocol/index.js'
+import { SIGNALS_MAX, STEPS_PAGE } from '../../support/port.ts'
 import {
   claim,
   claimOne,

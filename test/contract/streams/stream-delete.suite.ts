@@ -1,6 +1,7 @@
 /** Tests `hf.deleteStream()`. */
+
+import { HoldfastError } from 'holdfast'
 import { expect, it } from 'vitest'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { codeOf, eventually, gate, rejection } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'

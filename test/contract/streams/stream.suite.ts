@@ -1,17 +1,17 @@
 /** Tests streams at the protocol level: offsets, groups, partition leases and pruning. */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import {
-  type EventRead,
-  type GroupChange,
-  type GroupOutcome,
-  type NewEvent,
-  type Reply,
-  type Request,
-  type StoredEvent,
-  streamHint,
+import type {
+  EventRead,
+  GroupChange,
+  GroupOutcome,
+  NewEvent,
+  Reply,
+  Request,
+  StoredEvent,
 } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
+import { streamHint } from '../../support/port.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const STREAM = 'orders'

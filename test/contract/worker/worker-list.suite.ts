@@ -2,10 +2,9 @@
  * Tests the worker list. Workers send a heartbeat every few seconds, timed by the store's clock. Job processing must
  * not depend on it.
  */
-import { defineJob, type Holdfast, handle, type WorkerInfo } from 'holdfast'
+import { defineJob, type Holdfast, HoldfastError, handle, type WorkerInfo } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { HoldfastError } from '#dist/src/core/errors.js'
 import { eventually, gate, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { announce, heartbeatOf } from '../../support/protocol.ts'

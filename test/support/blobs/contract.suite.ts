@@ -1,7 +1,7 @@
 /** The behaviour that Holdfast needs from every blob store. */
 import { createHash } from 'node:crypto'
+import type { BlobStore, ListedBlob } from 'holdfast/blobs'
 import { expect, it } from 'vitest'
-import type { BlobStore, ListedBlob } from '#dist/src/integrations/blobs/blobs.js'
 
 /** Bytes that are the same in every run, and do not repeat or compress. */
 export const bytesOf = (length: number): Buffer => createHash('shake128', { outputLength: length }).digest()

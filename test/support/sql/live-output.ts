@@ -1,7 +1,8 @@
 /** Checks the page size of live output, and that each way of deleting a job deletes its output and no other job's. */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { type LeaseRef, OUTPUT_PAGE_BYTES, type OutputChunk, type Request } from '#dist/src/backends/protocol/index.js'
+import type { LeaseRef, OutputChunk, Request } from '#dist/src/backends/protocol/index.js'
+import { OUTPUT_PAGE_BYTES } from '../port.ts'
 import { claimOne, complete, put, retryIn, sendAck } from '../protocol.ts'
 
 export interface OutputStore {

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Environment } from '#dist/src/backends/sqlite/connection/connection.js'
-import { SqliteStore, type SqliteStoreOptions } from '#dist/src/backends/sqlite/store.js'
-import { type Clock, systemClock } from '#dist/src/core/clock.js'
+import type { SqliteStoreOptions } from '#dist/src/backends/sqlite/store.js'
+import type { Clock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { systemRandom } from '#dist/src/core/random.js'
+import { SqliteStore, systemClock, systemRandom } from '../port.ts'
 
 export class ManualClock implements Clock {
   ms = 1_800_000_000_000

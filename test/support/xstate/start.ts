@@ -1,12 +1,13 @@
 /** Starts a test instance from the configuration of a machine with the id `m`. */
-import { type AnyActorLogic, createMachine, fromPromise } from 'xstate'
+
 import {
   defineMachine,
   type MachineOptions,
   type MachineTest,
   type TestMachineOptions,
   testMachine,
-} from '#dist/src/integrations/xstate/index.js'
+} from 'holdfast/xstate'
+import { type AnyActorLogic, createMachine, fromPromise } from 'xstate'
 
 export const unstubbed = (): AnyActorLogic => fromPromise(() => Promise.reject(new Error('the real promise has run')))
 

@@ -1,8 +1,8 @@
 /** `instanceof` recognizes the public errors of another copy of the package. The CommonJS build is that copy. */
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import * as holdfast from 'holdfast'
 import { expect, it } from 'vitest'
-import * as holdfast from '#dist/src/index.js'
 import { DIST } from './bundle.ts'
 
 type ErrorClass = new (argument: string) => Error

@@ -1,6 +1,7 @@
 /** Checks that a handler's `ctx` behaves the same inline, in a thread and in a process. */
+
+import { connect, defineJob, handle, inThread, type JobContext } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { connect, defineJob, handle, inThread, type JobContext } from '#dist/src/index.js'
 import { handlerUrl } from '../../support/thread-pool.ts'
 
 interface Report {

@@ -1,4 +1,4 @@
-/** Tests how preloads and heap flags affect handlers, and Holdfast's own helper threads and processes. */
+/** Tests how preloads and heap flags affect handlers. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ThreadOptions } from 'holdfast'

@@ -4,18 +4,11 @@ import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { connect, defineJob, handle } from 'holdfast'
+import { defineMachine, durableActor, fromJob, handleMachine, jobContext, testMachine } from 'holdfast/xstate'
 import { expect, onTestFinished, test } from 'vitest'
 import { createMachine as createMachine4 } from 'xstate-4'
 import { createMachine as createMachine518 } from 'xstate-5.18'
 import { assign, createMachine, fromPromise, setup } from 'xstate-5.19'
-import {
-  defineMachine,
-  durableActor,
-  fromJob,
-  handleMachine,
-  jobContext,
-  testMachine,
-} from '#dist/src/integrations/xstate/index.js'
 import { temporaryFolder } from '../../support/cli.ts'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))

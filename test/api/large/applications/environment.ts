@@ -1,11 +1,10 @@
 /** The two places where an application runs: the memory store in virtual time, and a real store in real time. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { type ConnectOptions, connect, type Duration, type Holdfast } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
-import { openClient } from '#dist/src/client/client.js'
-import { type ConnectOptions, connect, type Duration, type Holdfast } from '#dist/src/index.js'
 import { within } from '../../../support/event.ts'
 import { over } from '../../../support/faulty-backend.ts'
+import { MemoryBackend, openClient } from '../../../support/port.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import { type VirtualProcess, World } from '../../../support/simulation/virtual-time.ts'
 import { RECOVERY_MS } from '../../../support/wait.ts'

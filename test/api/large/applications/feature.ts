@@ -3,7 +3,7 @@
  * A feature contributes any of three building blocks, which the generator mixes with those of all other features.
  */
 
-import type { ConnectOptions, ContractOptions, EnqueueOptions, Handler, JobContext } from '#dist/src/index.js'
+import type { ConnectOptions, ContractOptions, EnqueueOptions, Handler, JobContext } from 'holdfast'
 import { fc } from '../../../support/fast-check.ts'
 import type { Job } from './application.ts'
 import type { Execution, Run } from './run.ts'

@@ -1,6 +1,5 @@
 /** Runs one application through the public API, records what its handlers did, and applies the rules common to all jobs. */
 import { isDeepStrictEqual } from 'node:util'
-import { pino } from 'pino'
 import {
   type ConnectOptions,
   type ContractOptions,
@@ -14,7 +13,8 @@ import {
   type JobContract,
   type JobState,
   retry,
-} from '#dist/src/index.js'
+} from 'holdfast'
+import { pino } from 'pino'
 import { WaitError } from '../../../support/wait.ts'
 import type { Application, Job } from './application.ts'
 import type { Environment, Process } from './environment.ts'

@@ -1,12 +1,12 @@
 /** A real worker on a memory store in virtual time. Its process is killed at each write, and then replaced. */
+
+import type { Holdfast } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import type { MessageType, Reply, Request, StoredJob } from '#dist/src/backends/protocol/index.js'
-import { openClient } from '#dist/src/client/client.js'
 import type { JobState } from '#dist/src/core/job.js'
 import type { InlineHandler } from '#dist/src/definitions/handler.js'
-import type { Holdfast } from '#dist/src/index.js'
 import { over } from '../../../support/faulty-backend.ts'
+import { MemoryBackend, openClient } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import { type VirtualProcess, World } from '../../../support/simulation/virtual-time.ts'

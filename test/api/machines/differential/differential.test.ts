@@ -3,19 +3,12 @@
  * HOLDFAST_SEEDS=1000 runs 1,000 machines in each comparison.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { retry, Snooze } from 'holdfast'
+import { type DurableActor, defineMachine, durableActor, handleMachine, jobContext } from 'holdfast/xstate'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { fromPromise } from 'xstate'
-import { retry, Snooze } from '#dist/src/index.js'
-import { ActorTree } from '#dist/src/integrations/xstate/actor-tree.js'
-import {
-  type DurableActor,
-  defineMachine,
-  durableActor,
-  handleMachine,
-  jobContext,
-} from '#dist/src/integrations/xstate/index.js'
-import { MachineTimers } from '#dist/src/integrations/xstate/timers.js'
 import { expectReached } from '../../../support/minimums.ts'
+import { ActorTree, MachineTimers } from '../../../support/port.ts'
 import { seeds } from '../../../support/seeds.ts'
 import { TEST_TIMEOUT_MS } from '../../../support/wait.ts'
 import { CrashingWorker, type CrashMode } from './crashing-worker.ts'

@@ -2,6 +2,8 @@
  * Generates random machines. Each action changes a hash in the context, so a snapshot shows any change in their order.
  * Internal events use up `fuel`, which only outside events and timers refill, so every cycle ends.
  */
+
+import { PermanentError } from 'holdfast'
 import {
   type AnyActorLogic,
   type AnyActorRef,
@@ -14,7 +16,6 @@ import {
   raise,
   sendParent,
 } from 'xstate'
-import { PermanentError } from '#dist/src/index.js'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 
 /** All delays are multiples of this. The recovery from crashes takes far less time, so it cannot reorder timers. */

@@ -1,7 +1,8 @@
 /** Runs one machine with `createActor` and on a worker that can be stopped or kept busy, both in virtual time. */
+
+import { type ConnectOptions, defineJob, handle, type Worker } from 'holdfast'
+import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { type AnyActorLogic, type AnyStateMachine, createActor, fromPromise } from 'xstate'
-import { type ConnectOptions, defineJob, handle, type Worker } from '#dist/src/index.js'
-import { defineMachine, durableActor, handleMachine } from '#dist/src/integrations/xstate/index.js'
 import { settledAt, virtualClient } from '../../../support/virtual-client.ts'
 
 export interface Call {

@@ -1,16 +1,15 @@
 /**
  * Tests lease renewal during and after a blocked event loop, with and without the lease thread. Runs in virtual time.
  */
+
+import { defineJob, handle, handleBatch } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
-import { connectWith } from '#dist/src/client/client.js'
-import { handleBatch } from '#dist/src/definitions/batch-handler.js'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob, type EnqueueOptions } from '#dist/src/definitions/job-definition.js'
+import type { EnqueueOptions } from '#dist/src/definitions/job-definition.js'
 import type { WorkerOptions } from '#dist/src/worker/worker.js'
 import { gate } from '../../../support/event.ts'
+import { BackgroundRenewer, connectWith } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import type { VirtualProcess } from '../../../support/simulation/virtual-time.ts'

@@ -1,13 +1,12 @@
 /**
- * Tests the quarantine of suspected poison jobs: which jobs are suspects, and that a process runs only one at a time.
+ * Tests the quarantine of suspected poison jobs: a process runs only one at a time.
  */
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { CLAIM_PAUSE_MS } from '#dist/src/actors/dispatch/quarantine.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
-import { connectWith } from '#dist/src/client/client.js'
 import { type Gate, gate } from '../../../support/event.ts'
 import { over } from '../../../support/faulty-backend.ts'
+import { CLAIM_PAUSE_MS, connectWith } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import { virtualClient } from '../../../support/virtual-client.ts'

@@ -1,7 +1,7 @@
-/** Checks that the reaper recovers expired leases batch by batch, and stops when a batch makes no progress. */
+/** Checks that polling and reaping never become a busy loop. */
+
+import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import { virtualClient } from '../../../support/virtual-client.ts'
 
 it('an idle worker with poll and reap intervals of 0 ms still waits between calls', async () => {

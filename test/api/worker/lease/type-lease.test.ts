@@ -2,15 +2,14 @@
  * Tests lease durations set per job type: when they are requested, which thread renews them, and what they cost. Runs
  * in virtual time.
  */
+
+import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { BackgroundRenewer } from '#dist/src/backends/lease/background-renewer.js'
 import type { MessageType, Request } from '#dist/src/backends/protocol/index.js'
-import { connectWith } from '#dist/src/client/client.js'
-import { handle } from '#dist/src/definitions/handler.js'
-import { defineJob } from '#dist/src/definitions/job-definition.js'
 import type { WorkerOptions } from '#dist/src/worker/worker.js'
 import { codeOf } from '../../../support/event.ts'
+import { BackgroundRenewer, connectWith } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import type { VirtualProcess } from '../../../support/simulation/virtual-time.ts'

@@ -1,7 +1,7 @@
 /** Starts the S3 server for a test file. Each test gets its own prefix, and a proxy that injects network faults. */
 import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3'
+import { type BlobStore, type S3BlobOptions, s3Blobs } from 'holdfast/blobs'
 import { afterAll, afterEach, beforeAll, beforeEach, onTestFinished } from 'vitest'
-import { type BlobStore, type S3BlobOptions, s3Blobs } from '#dist/src/integrations/blobs/blobs.js'
 import { clientOptions } from '../../../../scripts/seaweedfs.mjs'
 import { FaultProxy } from '../../../support/servers/proxy.ts'
 import { BUCKET, type S3Server, startS3 } from '../../../support/servers/s3-server.ts'

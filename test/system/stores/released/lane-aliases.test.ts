@@ -1,12 +1,15 @@
 /** The `queue` names and their deprecated `lane` aliases behave the same, and stored records keep the key `lane`. */
 import { connect, defineJob, handle, inThread, retry } from 'holdfast'
 import { expect, onTestFinished, test } from 'vitest'
-import { decodeValue } from '#dist/src/backends/codec.js'
-import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
-import { writeWorker } from '#dist/src/backends/shared/worker-record.js'
-import { systemClock, systemTimers } from '#dist/src/core/clock.js'
-import { systemRandom } from '#dist/src/core/random.js'
 import { failureOf } from '../../../support/failure-of.ts'
+import {
+  decodeValue,
+  MemoryBackend,
+  systemClock,
+  systemRandom,
+  systemTimers,
+  writeWorker,
+} from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 
 const task = defineJob<null>('task')

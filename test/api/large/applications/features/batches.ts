@@ -3,7 +3,7 @@
  * poison row makes its whole batch throw. The handler runs in a thread where the environment allows it.
  */
 
-import { defineJob, handle, handleBatch, inThread, retry } from '#dist/src/index.js'
+import { defineJob, handle, handleBatch, inThread, retry } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import importRows, { type Row, receiptJob } from '../batch-handler.mjs'
 import { type Feature, perRun, type Setting, sometimes } from '../feature.ts'

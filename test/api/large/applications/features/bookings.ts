@@ -2,15 +2,7 @@
  * A saga of nested sub-jobs that all have hooks. Each level charges in a step. At the bottom, one sub-job makes a slow
  * booking that ignores its abort signal, while another fails. The operator then replays the job with `resume`.
  */
-import {
-  defineJob,
-  type HookInput,
-  handle,
-  isHoldfastError,
-  type JobContext,
-  PermanentError,
-  retry,
-} from '#dist/src/index.js'
+import { defineJob, type HookInput, handle, isHoldfastError, type JobContext, PermanentError, retry } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import { groupBy, POLL_MS, type Run } from '../run.ts'

@@ -1,6 +1,6 @@
 /** Steps that enqueue unique and debounced jobs. All handlers of an application compete for two keys of each kind. */
 
-import { defineJob, handle, retry } from '#dist/src/index.js'
+import { defineJob, handle, retry } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import { groupBy, type Run } from '../run.ts'

@@ -2,8 +2,9 @@
  * A deployment that changes a job definition while its jobs sleep. The new definition has hooks, a timeout and a
  * schema. The jobs have their own queue and workers, because the rules depend on which version is running.
  */
+
+import { defineJob, type HookInput, handle, type JobContext, PermanentError, retry } from 'holdfast'
 import { z } from 'zod'
-import { defineJob, type HookInput, handle, type JobContext, PermanentError, retry } from '#dist/src/index.js'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Process } from '../environment.ts'
 import { type Feature, type Setting, sometimes } from '../feature.ts'

@@ -2,7 +2,7 @@
  * Code that emits values around a sleep, and deployments that add, remove and reorder its steps while the job sleeps.
  * Each time a job reaches the code again, it runs the next version. A viewer shows the values as the documented page does.
  */
-import { isHoldfastError } from '#dist/src/index.js'
+import { isHoldfastError } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import type { Execution, Run } from '../run.ts'

@@ -1,5 +1,5 @@
 /** A few accounts of `bank.mjs` transfer money and set timers, next to the application's other jobs. */
-import type { JobContext } from '#dist/src/index.js'
+import type { JobContext } from 'holdfast'
 import { BankAudit, bank } from '../../../../support/bank-audit.ts'
 import { fc } from '../../../../support/fast-check.ts'
 import { SeededRandom } from '../../../../support/simulation/random.ts'

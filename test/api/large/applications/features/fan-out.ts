@@ -1,6 +1,6 @@
 /** A step that enqueues one job per item and can fail halfway. Its retry may see the items in a different list. */
 
-import { defineJob, handle } from '#dist/src/index.js'
+import { defineJob, handle } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import { groupBy, jobIdsOf, type WorkerProcess } from '../run.ts'

@@ -1,6 +1,6 @@
 /** Jobs that wait for up to three earlier jobs, with each `onParentFailure` policy. */
 
-import { isHoldfastError, type ParentJob, type ParentPolicy } from '#dist/src/index.js'
+import { isHoldfastError, type ParentJob, type ParentPolicy } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Trait } from '../feature.ts'

@@ -1,6 +1,6 @@
 /** Gives a job the failure hooks `onDead` and `onCancelled`. Other features dead-letter, cancel and replay the job. */
 
-import { defineJob, type HookInput, handle, retry } from '#dist/src/index.js'
+import { defineJob, type HookInput, handle, retry } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'

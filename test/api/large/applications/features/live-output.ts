@@ -1,6 +1,6 @@
 /** A step that emits values, and a viewer in another process that reconnects with its cursor after every third value. */
 
-import { isHoldfastError } from '#dist/src/index.js'
+import { isHoldfastError } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import type { Run } from '../run.ts'

@@ -1,6 +1,6 @@
 /** A step that dead-letters its job, and an operator who replays each dead letter with or without `resume` and `children`. */
 
-import { isHoldfastError, PermanentError, type ReplayOptions } from '#dist/src/index.js'
+import { isHoldfastError, PermanentError, type ReplayOptions } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Setting, type Statement } from '../feature.ts'

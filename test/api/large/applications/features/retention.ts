@@ -1,6 +1,6 @@
 /** Short retention, including none at all. It adds no rule: the rules of all other features must hold in spite of it. */
 
-import type { Keep } from '#dist/src/index.js'
+import type { Keep } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Feature, Setting } from '../feature.ts'
 

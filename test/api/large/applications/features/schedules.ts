@@ -1,6 +1,6 @@
 /** Also runs a job's handler on a schedule, for three ticks. The schedule is registered twice, as two processes would. */
 
-import type { Overlap, ScheduleOptions } from '#dist/src/index.js'
+import type { Overlap, ScheduleOptions } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'

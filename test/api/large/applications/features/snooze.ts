@@ -1,6 +1,6 @@
 /** A step that throws `Snooze` or `RateLimited` once. The job must run again after the delay, as the same attempt. */
 
-import { RateLimited, Snooze } from '#dist/src/index.js'
+import { RateLimited, Snooze } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import type { Execution, Run } from '../run.ts'

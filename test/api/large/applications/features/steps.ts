@@ -1,6 +1,6 @@
 /** Steps that take time and fail a few times. Either the step retries in place or the whole job retries. */
 
-import { retry } from '#dist/src/index.js'
+import { retry } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Statement } from '../feature.ts'
 import { type Execution, groupBy } from '../run.ts'

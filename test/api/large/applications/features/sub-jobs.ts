@@ -1,6 +1,6 @@
 /** Calls of `ctx.invokeMany`. A sub-job may fail, may invoke another job, or may lose a race against a sleep. */
 
-import { defineJob, handle, isHoldfastError, type JobContext, PermanentError, retry } from '#dist/src/index.js'
+import { defineJob, handle, isHoldfastError, type JobContext, PermanentError, retry } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import { type Feature, perRun, type Scope, type Statement } from '../feature.ts'
 import type { Run } from '../run.ts'

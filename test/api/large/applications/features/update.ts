@@ -1,6 +1,6 @@
 /** Changes the input and the delay of a job at a random time. The update applies completely, or not at all. */
 
-import { isHoldfastError } from '#dist/src/index.js'
+import { isHoldfastError } from 'holdfast'
 import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'
