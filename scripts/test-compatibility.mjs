@@ -1,25 +1,32 @@
 // Runs the tests of the previous release, unedited, against the current dist/, and checks that no public name has
 // vanished. It does not build. The last line contains `N passed, N failed`.
 //
-//   --release VERSION  takes the tests of another release
+//   --skip-unchanged   omits the tests that `npm test` and `npm run test:stores` run unchanged, as CI does
 //   --all-stores       adds the other stores, the slow tests and all seeds
 //   --static           runs only the type check and the comparison of names
 //   --list             prints which run includes each test file, and runs nothing
 //
 // Other arguments are passed to Vitest. The type check and the comparison of names are then skipped.
 import { spawnSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs'
+import { chmodSync, existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { runnerImport } from 'vite'
-import { commitOf, PREVIOUS } from '../test/released/releases.mjs'
-import { extractRelease, installCurrentBuild, restoreMovedModules } from '../test/tools/compatibility/checkout.mjs'
+import { PREVIOUS } from '../test/released/releases.mjs'
+import {
+  extractRelease,
+  installCurrentBuild,
+  restoreMovedModules,
+  restoreRenamedExports,
+} from '../test/tools/compatibility/checkout.mjs'
 import { configureCompiler, configureVitest } from '../test/tools/compatibility/configure.mjs'
 import { EXCEPTIONS } from '../test/tools/compatibility/exceptions.mjs'
+import { layoutOf } from '../test/tools/compatibility/layout.mjs'
 import { MOVED_MODULES } from '../test/tools/compatibility/moved-modules.mjs'
 import { selectTests } from '../test/tools/compatibility/selection.mjs'
 import { surfaceOf, vanishedNames } from '../test/tools/compatibility/surface.mjs'
-import { judge } from '../test/tools/compatibility/verdict.mjs'
+import { TestFiles } from '../test/tools/compatibility/test-files.mjs'
+import { checkReasons, gatedResults, judge } from '../test/tools/compatibility/verdict.mjs'
 import { createMemoryFolder } from './memory-folder.mjs'
 import { printSlowestFiles, rerunStartupFailures, runVitest } from './test-vitest.mjs'
 
@@ -28,14 +35,15 @@ const TYPE_CHECK = { file: 'tsconfig.test.json', project: 'types' }
 
 const startedAt = performance.now()
 const filters = process.argv.slice(2)
-/** Removes an option and its values from the arguments, and returns them. */
-const take = (option, length = 1) => (filters.includes(option) ? filters.splice(filters.indexOf(option), length) : [])
-const [, version] = filters.includes('--release') ? take('--release', 2) : [null, PREVIOUS.version]
-const hasAllStores = take('--all-stores').length > 0
-const isStatic = take('--static').length > 0
-const isListing = take('--list').length > 0
+/** Removes an option from the arguments, and returns whether it was there. */
+const take = (option) => filters.includes(option) && filters.splice(filters.indexOf(option), 1).length > 0
+const skipsUnchanged = take('--skip-unchanged')
+const hasAllStores = take('--all-stores')
+const isStatic = take('--static')
+const isListing = take('--list')
 const isWholeRun = filters.length === 0
-const commit = commitOf(version)
+const { version, commit } = PREVIOUS
+const load = async (...path) => (await runnerImport(join(...path), { logLevel: 'error' })).module
 
 function createFolder() {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'holdfast-compatibility-')))
@@ -46,7 +54,7 @@ function createFolder() {
 
 /** Finds the servers once, because test files run in parallel and cannot install packages themselves. */
 function findServices() {
-  const args = [join(folder, 'scripts/find-services.mjs'), hasAllStores ? 'all' : 'core']
+  const args = [join(folder, 'scripts/find-services.mjs'), 'all']
   const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, stdio: ['inherit', 'pipe', 'inherit'] })
   if (status !== 0) throw new Error('Could not find the servers and tools that the tests need.')
   process.env.HOLDFAST_TEST_SERVICES = String(stdout)
@@ -58,9 +66,9 @@ function findServices() {
 /** Returns the type check as a test file. Each error is a failed test, so that an exception can name it. */
 function checkTypes() {
   console.log('> type tests and examples')
-  const unselected = readdirSync(join(folder, 'test'), { recursive: true, encoding: 'utf8' })
-    .map((path) => `test/${path}`)
-    .filter((file) => file.endsWith('.test.ts') && !selected.some((entry) => entry.file === file))
+  const unselected = releaseFiles.all.filter(
+    (file) => file.endsWith('.test.ts') && !selected.some((entry) => entry.file === file),
+  )
   configureCompiler(join(folder, TYPE_CHECK.file), unselected)
   const args = [join(root, 'node_modules/typescript/bin/tsc'), '-p', TYPE_CHECK.file, '--pretty', 'false']
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
@@ -77,8 +85,8 @@ function checkTypes() {
 
 async function compareNames() {
   console.log('> public names')
-  const { module } = await runnerImport(join(root, 'test/released/build.ts'), { logLevel: 'error' })
-  const released = await surfaceOf(dirname(await module.buildRelease(commit)))
+  const { buildRelease } = await load(root, 'test/released/build.ts')
+  const released = await surfaceOf(dirname(await buildRelease(commit)))
   const vanished = vanishedNames(released, await surfaceOf(folder))
   console.log(`  ${released.length - vanished.length} of ${released.length} names remain`)
   return vanished.map((name) => `vanished: ${name}`)
@@ -87,43 +95,56 @@ async function compareNames() {
 async function runTests() {
   findServices()
   console.log(`> tests, with temporary files in ${tmpdir()}`)
-  configureVitest(folder, planned, hasAllStores)
-  const options = { cwd: folder, stdio: 'inherit' }
+  configureVitest(folder, planned)
+  const options = { cwd: folder, stdio: 'inherit', env: { HOLDFAST_SEED_PERCENT: hasAllStores ? '100' : '10' } }
   const { files, errors } = await rerunStartupFailures(await runVitest(filters, options), options)
   printSlowestFiles(files)
-  const hasRun = ({ file, project }) => files.some((result) => result.file === file && result.project === project)
+  const hasRun = ({ entry, project }) => files.some((result) => result.file === entry && result.project === project)
   if (isWholeRun) errors.push(...planned.filter((entry) => !hasRun(entry)).map(({ file }) => `did not run: ${file}`))
-  if (!files.some(({ tests }) => tests.some(({ state }) => state !== 'skipped'))) errors.push('no test ran')
+  if (!skipsUnchanged && !files.some(({ tests }) => tests.some(({ state }) => state !== 'skipped')))
+    errors.push('no test ran')
   return { files, errors }
 }
 
 const folder = createFolder()
 extractRelease(commit, folder)
-const selected = selectTests(folder)
-const planned = selected.filter(({ isDefault }) => isDefault || hasAllStores)
+const releaseFiles = new TestFiles(folder)
+const { placeOf, unitTests } = layoutOf(commit)
+const { CI_SETS, projectsOf, storesOf } = await load(root, 'test/projects.ts')
+const selected = selectTests(
+  { files: releaseFiles, projects: (await load(folder, 'test/projects.ts')).projectsOf('all'), placeOf },
+  { files: new TestFiles(root), projects: CI_SETS.flatMap((set) => projectsOf(set)), storesOf },
+)
+const isPlanned = { changed: true, unchanged: !skipsUnchanged, 'all-stores': hasAllStores }
+const planned = selected.filter(({ run }) => isPlanned[run])
 if (isListing) {
-  for (const { file, project, isDefault } of selected)
-    console.log(`${isDefault ? 'default   ' : 'all-stores'} ${file} [${project}]`)
+  const lines = selected.map(({ file, project, run }) => `${run.padEnd(10)} ${file} [${project}]\n`)
+  await new Promise((resolve) => process.stdout.write(lines.join(''), resolve))
   process.exit(0)
 }
 
 if (!existsSync(join(root, 'dist'))) throw new Error('dist/ does not exist. Run "npm run build" first.')
-console.log(`> release ${version} (${commit}) against the current build`)
+console.log(
+  `> release ${version} (${commit}) against the current build: ${planned.length} of ${selected.length} files and suites`,
+)
 installCurrentBuild(folder)
+restoreRenamedExports(folder)
 restoreMovedModules(folder, MOVED_MODULES)
 // The checkout has its own copy of the build, and these variables would change what the release's tests do.
 for (const name of ['HOLDFAST_DIST', 'HOLDFAST_TEST_SET']) delete process.env[name]
 
 const vanished = isWholeRun ? await compareNames().catch((error) => [`could not compare the names: ${error}`]) : []
 const typeChecks = isWholeRun ? [checkTypes()] : []
-const { files, errors } = isStatic ? { files: [], errors: [] } : await runTests()
+const { files, errors } = isStatic || planned.length === 0 ? { files: [], errors: [] } : await runTests()
 const { passed, excepted, failures } = judge({
-  files: [...typeChecks, ...files],
+  files: [...typeChecks, ...gatedResults(files, planned, unitTests)],
   selected: [TYPE_CHECK, ...selected],
-  exceptions: EXCEPTIONS[version] ?? [],
+  exceptions: EXCEPTIONS,
   hasTitleFilter: filters.some((filter) => /^(-t|--testNamePattern)(=|$)/.test(filter)),
 })
-failures.push(...errors, ...vanished)
+const internalsOf = (file) =>
+  (releaseFiles.all.includes(file) ? releaseFiles.internalsOf(file) : []).map(({ name }) => name)
+failures.push(...errors, ...vanished, ...checkReasons(EXCEPTIONS, internalsOf))
 
 for (const { name, wasRerun } of files)
   if (wasRerun) console.log(`? rerun, because a server or browser failed to start: ${name}`)

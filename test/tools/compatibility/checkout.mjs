@@ -1,19 +1,14 @@
 // Creates a checkout of a release in which the product is replaced by the current build.
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, cpSync, existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs'
-import { join, posix } from 'node:path'
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { parseSync } from 'rolldown/utils'
+import { PORT } from './test-files.mjs'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
-/** Tests that check the version or the entry points read `package.json`, so it belongs to the product. */
-const PRODUCT = ['package.json', 'src', 'workers']
-/** These helpers assert nothing, and the current versions replace those of the release. */
-const HELPERS = [
-  // In 0.9.0 it leaks a connection per test, which adds up in a shared process.
-  'test/support/reuse/thread-host.mjs',
-  // In 0.9.0 its imitation of Redis answers every GET with 1, so the peers cannot elect a lookout.
-  'test/support/virtual-fleet.ts',
-]
+/** Tests that check the version or the entry points read `package.json`. The source is no contract, so it stays. */
+const FROM_CURRENT = ['package.json', PORT]
 const DEPENDENCIES = ['node_modules', 'test/optional/node_modules']
 
 /** @param {string} commit @param {string} folder */
@@ -33,29 +28,48 @@ export function extractRelease(commit, folder) {
  * @param {string} folder
  */
 export function installCurrentBuild(folder) {
-  for (const path of PRODUCT) {
-    rmSync(join(folder, path), { recursive: true })
-    cpSync(join(ROOT, path), join(folder, path), { recursive: true })
-  }
+  for (const path of FROM_CURRENT) cpSync(join(ROOT, path), join(folder, path))
   cpSync(process.env.HOLDFAST_DIST ?? join(ROOT, 'dist'), join(folder, 'dist'), { recursive: true })
-  // A test requires the page to name every route, including new ones. The check of public names finds a removed route.
-  for (const path of [...HELPERS, 'docs/reference/dashboard-api.md']) cpSync(join(ROOT, path), join(folder, path))
   for (const path of DEPENDENCIES) if (existsSync(join(ROOT, path))) symlinkSync(join(ROOT, path), join(folder, path))
 }
 
+/** Unlike an alias, an export in the file also works for child processes and `tsc`. */
+function addExport(module, line) {
+  mkdirSync(dirname(module), { recursive: true })
+  for (const extension of ['.js', '.d.ts']) appendFileSync(module + extension, `\n${line}\n`)
+}
+
 /**
- * Re-exports each moved module from its old path. Unlike an alias, a file also works for child processes and `tsc`.
+ * Re-exports each moved module from its old path.
  * @param {string} folder @param {Readonly<Record<string, readonly string[]>>} moved
  */
 export function restoreMovedModules(folder, moved) {
   const source = join(folder, 'dist/src')
-  for (const [from, targets] of Object.entries(moved)) {
-    mkdirSync(join(source, posix.dirname(from)), { recursive: true })
+  const modules = readdirSync(source, { recursive: true, encoding: 'utf8' }).flatMap((path) =>
+    path.endsWith('.js') ? path.replaceAll('\\', '/').slice(0, -'.js'.length) : [],
+  )
+  for (const [from, targets] of Object.entries(moved))
     for (const target of targets) {
-      if (!existsSync(join(source, `${target}.js`)))
+      const found = modules.filter((module) => (target.endsWith('/') ? module.startsWith(target) : module === target))
+      if (found.length === 0)
         throw new Error(`moved-modules.mjs maps '${from}' to '${target}', which is not in the build.`)
-      const line = `\nexport * from './${posix.relative(posix.dirname(from), target)}.js'\n`
-      for (const extension of ['.js', '.d.ts']) appendFileSync(join(source, from + extension), line)
+      for (const module of found) {
+        const old = from + module.slice(target.length)
+        addExport(join(source, old), `export * from './${posix.relative(posix.dirname(old), module)}.js'`)
+      }
     }
+}
+
+/**
+ * Applies the port's renames to the build, for scripts that load a module themselves. A child process does so, because
+ * Node 20 cannot load the port's TypeScript.
+ * @param {string} folder
+ */
+export function restoreRenamedExports(folder) {
+  const { staticExports } = parseSync(PORT, readFileSync(join(folder, PORT), 'utf8')).module
+  for (const { moduleRequest, importName, exportName } of staticExports.flatMap(({ entries }) => entries)) {
+    if (importName.name === null || importName.name === exportName.name) continue
+    const { dir, name, base } = posix.parse(moduleRequest.value.slice('#'.length))
+    addExport(join(folder, dir, name), `export { ${importName.name} as ${exportName.name} } from './${base}'`)
   }
 }

@@ -2,13 +2,14 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { restoreMovedModules } from './checkout.mjs'
+import { restoreMovedModules, restoreRenamedExports } from './checkout.mjs'
 import { selectTests } from './selection.mjs'
 import { surfaceOf, vanishedNames } from './surface.mjs'
-import { judge } from './verdict.mjs'
+import { TestFiles } from './test-files.mjs'
+import { checkReasons, gatedResults, judge } from './verdict.mjs'
 
 type Files = Readonly<Record<string, string>>
 
@@ -90,38 +91,133 @@ describe('the comparison of names', () => {
   })
 })
 
-test('selects the tests that reach the public API, also through a helper or a child process', () => {
-  const folder = folderWith({
-    'package.json': manifest({ '.': ENTRY }),
-    'test/a/direct.test.ts': "import { connect } from 'holdfast'\nimport { gone } from '#dist/src/moved.js'",
-    'test/a/helper.test.ts': "import { open } from '../support/open.ts'",
-    'test/a/child.test.ts': "new Child('worker.mjs')",
-    'test/a/internal.test.ts': "import type { Job } from 'holdfast'\nimport { Heap } from '#dist/src/heap.js'",
-    'test/chaos/slow.test.ts': "import { connect } from 'holdfast'",
-    'test/docs/page.test.ts': "import { connect } from 'holdfast'",
-    'test/support/open.ts': "import { openClient } from '#dist/src/client/client.js'",
-    'test/support/children/worker.mjs': "await importBuilt('index')",
+describe('the selection', () => {
+  const STORES = ['memory', 'redis', 'postgres', 'sqlite']
+  const RELEASE: Files = {
+    'test/api/a.test.ts': `import { Clock } from '#dist/src/core/clock.js'
+      import { open } from '../support/open.ts'
+      expect(open(Clock, new URL('../../docs/guide.md', import.meta.url))).toBe('a b')`,
+    'test/support/open.ts': "export const open = () => new Child('worker.mjs', 1)",
+    'test/support/children/worker.mjs': 'work(2)',
+    'docs/guide.md': 'example 3',
+  }
+  const SUITES: Files = {
+    'test/api/jobs/suites.test.ts': 'describeFeature()',
+    'test/api/jobs/a.suite.ts': 'test(1)',
+    'test/api/jobs/b.suite.ts': 'test(2)',
+  }
+  const replaced = (files: Files, from: string, to: string): Files =>
+    JSON.parse(JSON.stringify(files).replaceAll(from, to))
+
+  function checkout(files: Files, stores: readonly string[]) {
+    const include = Object.keys(files).filter((file) => file.endsWith('.test.ts'))
+    const projects = include.some((file) => file.endsWith('/suites.test.ts'))
+      ? stores.map((name) => ({ name, include, env: { HOLDFAST_TEST_STORE: name } }))
+      : [{ name: 'general', include, env: {} }]
+    return { files: new TestFiles(folderWith({ 'package.json': manifest({ '.': ENTRY }), ...files })), projects }
+  }
+
+  const select = (release: Files, current: Files, storesInCi = ['memory', 'redis']) =>
+    selectTests(
+      { ...checkout(release, STORES), placeOf: (file) => file },
+      { ...checkout(current, storesInCi), storesOf: () => ['memory', 'redis'] },
+    )
+  const changedIn = (tests: ReturnType<typeof select>) =>
+    tests.filter(({ run }) => run === 'changed').map(({ file, store }) => `${basename(file)} ${store}`)
+
+  test('includes the API, contract and system tests of the release, even if they were deleted', () => {
+    const folders = ['api', 'contract', 'system/chaos', 'system/slow', 'system/deploys', 'unit', 'tools']
+    const release = Object.fromEntries(folders.map((folder) => [`test/${folder}/a.test.ts`, 'test()']))
+    expect(select(release, {}).map(({ file, run }) => [dirname(file), run])).toEqual([
+      ['test/api', 'changed'],
+      ['test/contract', 'changed'],
+      ['test/system/chaos', 'changed'],
+      ['test/system/slow', 'all-stores'],
+    ])
   })
-  expect(selectTests(folder).map(({ file, isDefault }) => [file, isDefault])).toEqual([
-    ['test/a/child.test.ts', true],
-    ['test/a/direct.test.ts', true],
-    ['test/a/helper.test.ts', true],
-    ['test/chaos/slow.test.ts', false],
-  ])
+
+  test('counts a file as unchanged if only its path, its import paths and its comments differ', () => {
+    const { 'test/api/a.test.ts': _, ...helpers } = RELEASE
+    const moved = `// Moved.
+      import { open } from '../../support/open.ts'
+      import { Clock } from '../../support/port.ts'
+      expect(
+        open(Clock, new URL('../../../docs/guide.md', import.meta.url)),
+      ).toBe('a b')`
+    expect(select(RELEASE, { ...helpers, 'test/api/jobs/b.test.ts': moved })).toMatchObject([{ run: 'unchanged' }])
+  })
+
+  test.each([
+    ['an assertion', 'a b', 'ab'],
+    ['a helper', '1', '4'],
+    ['a child process', '2', '4'],
+    ['a page that it reads', '3', '4'],
+    ['the helper that it imports', '../support/open.ts', '../support/other.ts'],
+  ])('counts a file as changed after a change to %s', (_, from, to) => {
+    expect(select(RELEASE, replaced(RELEASE, from, to))).toMatchObject([{ run: 'changed' }])
+  })
+
+  test('runs only the changed suite of a folder, and also on PostgreSQL', () => {
+    const tests = select(SUITES, replaced(SUITES, '2', '3'))
+    expect(changedIn(tests)).toEqual(['b.suite.ts memory', 'b.suite.ts redis', 'b.suite.ts postgres'])
+  })
+
+  test('runs an unchanged suite on a store that CI has dropped', () => {
+    expect(changedIn(select(SUITES, SUITES, ['memory']))).toEqual(['a.suite.ts redis', 'b.suite.ts redis'])
+  })
+})
+
+test('a child process finds a renamed export in a moved folder', () => {
+  const cwd = folderWith({
+    'package.json': manifest({}),
+    'dist/src/rules/steps/key.js': 'export const keyOf = 1',
+    'test/support/port.ts': "export { keyOf as stepKey } from '#dist/src/rules/steps/key.js'",
+  })
+  restoreRenamedExports(cwd)
+  restoreMovedModules(cwd, { 'steps/': ['rules/steps/'] })
+  const program = "import('./dist/src/steps/key.js').then(({ stepKey }) => console.log(String(stepKey)))"
+  expect(execFileSync(process.execPath, ['-e', program], { cwd, encoding: 'utf8' })).toBe('1\n')
 })
 
 test.each([
-  ["connect('memory:orders')", 'isolated'],
-  ['new MemoryBackend(name, options)', 'isolated'],
-  ["connect('memory:')", 'general'],
-  ["new MemoryBackend('', options)", 'general'],
-])('a test whose helper calls %s is in the project %s', (code, project) => {
-  const folder = folderWith({
-    'package.json': manifest({ '.': ENTRY }),
-    'test/a/store.test.ts': "import './store.ts'",
-    'test/a/store.ts': `import { connect } from 'holdfast'\n${code}`,
+  [{ corrects: 'returned 5' }, 0],
+  [{ internal: 'Heap' }, 0],
+  [{ internal: 'Clock' }, 0],
+  [{ internal: 'connect' }, 1],
+  [{ internal: 'Timer' }, 1],
+  [{}, 1],
+])('an exception with the reason %j has %i problems', (reason, count) => {
+  const file = 'test/api/a.test.ts'
+  const code = `import { connect } from '#dist/src/index.js'
+    import { Heap } from '#dist/src/heap.js'
+    import { Clock } from '../support/port.ts'
+    connect(Heap, Clock)`
+  const files = new TestFiles(folderWith({ 'package.json': manifest({ '.': ENTRY }), [file]: code }))
+  const internalsOf = (path: string) => files.internalsOf(path).map(({ name }) => name)
+  expect(checkReasons([{ file, title: 'adds', ...reason }], internalsOf)).toHaveLength(count)
+})
+
+test('the results are divided by suite, and omit the recorded tests of internals', () => {
+  const resultOf = (file: string, titles: string[]) => ({
+    ...{ file, project: 'p', name: 'n', errors: ['cannot close'] },
+    tests: titles.map((title) => ({ name: `n: ${title}` })),
   })
-  expect(selectTests(folder)).toMatchObject([{ project }])
+  const files = [
+    resultOf('a.test.ts', ['public', 'private']),
+    resultOf('suites.test.ts', ['b.suite > x', 'c.suite > y']),
+  ]
+  const suites = ['b.suite.ts', 'c.suite.ts'].map((file) => ({
+    file,
+    entry: 'suites.test.ts',
+    project: 'p',
+    store: 'p',
+  }))
+  const planned = [{ file: 'a.test.ts', entry: 'a.test.ts', project: 'p' }, ...suites]
+  expect(gatedResults(files, planned, { 'a.test.ts': ['private'] })).toMatchObject([
+    { file: 'a.test.ts', tests: [{ name: 'n: public' }], errors: ['cannot close'] },
+    { file: 'b.suite.ts', tests: [{ name: 'n: b.suite > x' }], errors: ['cannot close'] },
+    { file: 'c.suite.ts', tests: [{ name: 'n: c.suite > y' }], errors: [] },
+  ])
 })
 
 test('a child process finds a moved module at its old path', () => {

@@ -1,6 +1,38 @@
 // Compares the results of a release's tests with its list of exceptions.
+import { posix } from 'node:path'
 
 const covers = ({ file, stores }, entry) => file === entry.file && (stores?.includes(entry.project) ?? true)
+const reasonOf = ({ corrects, internal }) => corrects ?? `The internal ${internal} has changed.`
+
+/**
+ * Returns a failure for each exception that has no valid reason.
+ * @param {readonly import('./exceptions.mjs').Exception[]} exceptions
+ * @param {(file: string) => readonly string[]} internalsOf The internal names that a file of the release imports.
+ */
+export const checkReasons = (exceptions, internalsOf) =>
+  exceptions.flatMap(({ file, title, corrects, internal }) => {
+    if (internal === undefined)
+      return corrects ? [] : `the exception needs \`corrects\` or \`internal\`: ${file}: ${title}`
+    return internalsOf(file).includes(internal) ? [] : `${file} imports no internal named ${internal}: ${title}`
+  })
+
+/**
+ * Returns one result for each planned test file and suite, without the release's tests of internals.
+ * @param {readonly object[]} files The results of the files that Vitest has run.
+ * @param {readonly import('./selection.mjs').Test[]} planned
+ * @param {Readonly<Record<string, readonly string[]>>} unitTests The titles of those tests, by file.
+ */
+export const gatedResults = (files, planned, unitTests) =>
+  files.flatMap((result) =>
+    planned
+      .filter(({ entry, project }) => entry === result.file && project === result.project)
+      .map(({ file, store }, index) => {
+        const isGated = (title) =>
+          store ? title.startsWith(`${posix.basename(file, '.ts')} > `) : !unitTests[file]?.includes(title)
+        const tests = result.tests.filter(({ name }) => isGated(name.slice(`${result.name}: `.length)))
+        return { ...result, file, tests, errors: index === 0 ? result.errors : [] }
+      }),
+  )
 
 /**
  * @param {object} run
@@ -18,7 +50,7 @@ export function judge({ files, selected, exceptions, hasTitleFilter }) {
       if (hasTitleFilter && state === 'skipped') continue
       const exception = exceptions.find((each) => covers(each, result) && name === `${result.name}: ${each.title}`)
       matched.add(exception)
-      if (exception !== undefined && state === 'failed') verdict.excepted.push(`${name}\n    ${exception.corrects}`)
+      if (exception !== undefined && state === 'failed') verdict.excepted.push(`${name}\n    ${reasonOf(exception)}`)
       else if (state !== 'passed') verdict.failures.push(`${name}\n    ${cause ?? state}`)
       else if (exception !== undefined) verdict.failures.push(`${name}\n    passes, so remove its exception`)
       else verdict.passed += 1
