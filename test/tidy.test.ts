@@ -263,7 +263,7 @@ describe('conventions', () => {
     ]
     // These loops inject faults or block the event loop for a set time. They wait for nothing.
     const timedLoops =
-      /^test\/system\/(chaos\/(outage\.suite|schedules\.test|soak\.test)|faults\/redis\/faults\.test)\.ts$/
+      /^test\/system\/(chaos\/(outage\.suite|schedules\.test|slow\/soak\.test)|faults\/redis\/faults\.test)\.ts$/
     const wrong = tests.flatMap((file) => {
       const code = codeLines(file).join('\n')
       const found = ownWait.flatMap((pattern) => code.match(new RegExp(pattern, 'g')) ?? [])

@@ -9,7 +9,7 @@ import { notes, notesHandler } from '../../support/entities.ts'
 import { silent } from '../../support/silent.ts'
 
 const GUIDE = readFileSync(new URL('../../../docs/guides/encryption.md', import.meta.url), 'utf8')
-const ENCRYPTION = new URL('../encryption/encryption.js', pathToFileURL(MAIN))
+const ENCRYPTION = new URL('../integrations/encryption/encryption.js', pathToFileURL(MAIN))
 
 it('reads a dormant entity after the rotation steps of the guide', async () => {
   const cwd = temporaryFolder()

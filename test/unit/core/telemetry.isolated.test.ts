@@ -44,7 +44,7 @@ it('a failed attempt is logged with its stack, cause and next retry', () => {
   expect(lines).toMatchObject([
     {
       retry_in_ms: 4_000,
-      error: { message: 'no', stack: expect.stringContaining('telemetry.test'), cause: { message: 'why' } },
+      error: { message: 'no', stack: expect.stringContaining('telemetry.isolated.test'), cause: { message: 'why' } },
     },
   ])
 })
