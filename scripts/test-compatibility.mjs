@@ -142,9 +142,7 @@ const { passed, excepted, failures } = judge({
   exceptions: EXCEPTIONS,
   hasTitleFilter: filters.some((filter) => /^(-t|--testNamePattern)(=|$)/.test(filter)),
 })
-const internalsOf = (file) =>
-  (releaseFiles.all.includes(file) ? releaseFiles.internalsOf(file) : []).map(({ name }) => name)
-failures.push(...errors, ...vanished, ...checkReasons(EXCEPTIONS, internalsOf))
+failures.push(...errors, ...vanished, ...checkReasons(EXCEPTIONS, releaseFiles))
 
 for (const { name, wasRerun } of files)
   if (wasRerun) console.log(`? rerun, because a server or browser failed to start: ${name}`)

@@ -12,7 +12,9 @@ const scripts = files
   .filter((file) => file.startsWith('test/'))
 
 const directImportsOf = (file: string) =>
-  files.internalsOf(file).flatMap(({ name, from }) => (from.endsWith('/port.ts') ? [] : { file, name }))
+  files
+    .internalsOf(file)
+    .flatMap(({ name, from, isType }) => (isType || from.endsWith('/port.ts') ? [] : { file, name }))
 
 test('API, contract and system tests and their helpers import internals only from the port', () => {
   expect(scripts.filter((file) => file.endsWith('.ts')).flatMap(directImportsOf)).toEqual([

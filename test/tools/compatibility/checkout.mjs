@@ -34,9 +34,9 @@ export function installCurrentBuild(folder) {
 }
 
 /** Unlike an alias, an export in the file also works for child processes and `tsc`. */
-function addExport(module, line) {
+function addExport(module, line, isType = false) {
   mkdirSync(dirname(module), { recursive: true })
-  for (const extension of ['.js', '.d.ts']) appendFileSync(module + extension, `\n${line}\n`)
+  for (const extension of isType ? ['.d.ts'] : ['.js', '.d.ts']) appendFileSync(module + extension, `\n${line}\n`)
 }
 
 /**
@@ -67,9 +67,9 @@ export function restoreMovedModules(folder, moved) {
  */
 export function restoreRenamedExports(folder) {
   const { staticExports } = parseSync(PORT, readFileSync(join(folder, PORT), 'utf8')).module
-  for (const { moduleRequest, importName, exportName } of staticExports.flatMap(({ entries }) => entries)) {
+  for (const { moduleRequest, importName, exportName, isType } of staticExports.flatMap(({ entries }) => entries)) {
     if (importName.name === null || importName.name === exportName.name) continue
     const { dir, name, base } = posix.parse(moduleRequest.value.slice('#'.length))
-    addExport(join(folder, dir, name), `export { ${importName.name} as ${exportName.name} } from './${base}'`)
+    addExport(join(folder, dir, name), `export { ${importName.name} as ${exportName.name} } from './${base}'`, isType)
   }
 }

@@ -98,8 +98,10 @@ describe('the selection', () => {
       import { open } from '../support/open.ts'
       expect(open(Clock, new URL('../../docs/guide.md', import.meta.url))).toBe('a b')`,
     'test/support/open.ts': "export const open = () => new Child('worker.mjs', 1)",
-    'test/support/children/worker.mjs': 'work(2)',
+    'test/support/children/worker.mjs': "work(2, 'package/examples/shop')",
     'docs/guide.md': 'example 3',
+    'examples/shop/main.ts': 'example(5)',
+    'test/support/shared-process.ts': 'setUp(6)',
   }
   const SUITES: Files = {
     'test/api/jobs/suites.test.ts': 'describeFeature()',
@@ -152,9 +154,24 @@ describe('the selection', () => {
     ['a helper', '1', '4'],
     ['a child process', '2', '4'],
     ['a page that it reads', '3', '4'],
+    ['an example that it unpacks', '5', '4'],
+    ['the setup file', '6', '4'],
+    ['an imported name', '{ open }', '{ reopen as open }'],
     ['the helper that it imports', '../support/open.ts', '../support/other.ts'],
   ])('counts a file as changed after a change to %s', (_, from, to) => {
     expect(select(RELEASE, replaced(RELEASE, from, to))).toMatchObject([{ run: 'changed' }])
+  })
+
+  test.each([
+    ['its suite', '1', 'changed'],
+    ['a shared helper', '2', 'all-stores'],
+  ])('compares a slow system test after a change to %s', (_, from, run) => {
+    const release = {
+      'test/system/chaos/a.test.ts': "import './a.suite.ts'",
+      'test/system/chaos/a.suite.ts': "import '../../support/wait.ts'\ntest(1)",
+      'test/support/wait.ts': 'wait(2)',
+    }
+    expect(select(release, replaced(release, from, '3'))).toMatchObject([{ run }])
   })
 
   test('runs only the changed suite of a folder, and also on PostgreSQL', () => {
@@ -171,7 +188,7 @@ test('a child process finds a renamed export in a moved folder', () => {
   const cwd = folderWith({
     'package.json': manifest({}),
     'dist/src/rules/steps/key.js': 'export const keyOf = 1',
-    'test/support/port.ts': "export { keyOf as stepKey } from '#dist/src/rules/steps/key.js'",
+    'test/support/port.ts': "export { keyOf as stepKey, type Key as StepKey } from '#dist/src/rules/steps/key.js'",
   })
   restoreRenamedExports(cwd)
   restoreMovedModules(cwd, { 'steps/': ['rules/steps/'] })
@@ -185,16 +202,16 @@ test.each([
   [{ internal: 'Clock' }, 0],
   [{ internal: 'connect' }, 1],
   [{ internal: 'Timer' }, 1],
+  [{ internal: 'Entry', file: 'tsconfig.test.json', title: 'test/api/a.test.ts(2,1)' }, 0],
   [{}, 1],
 ])('an exception with the reason %j has %i problems', (reason, count) => {
   const file = 'test/api/a.test.ts'
   const code = `import { connect } from '#dist/src/index.js'
-    import { Heap } from '#dist/src/heap.js'
+    import { Heap, type Entry } from '#dist/src/heap.js'
     import { Clock } from '../support/port.ts'
     connect(Heap, Clock)`
   const files = new TestFiles(folderWith({ 'package.json': manifest({ '.': ENTRY }), [file]: code }))
-  const internalsOf = (path: string) => files.internalsOf(path).map(({ name }) => name)
-  expect(checkReasons([{ file, title: 'adds', ...reason }], internalsOf)).toHaveLength(count)
+  expect(checkReasons([{ file, title: 'adds', ...reason }], files)).toHaveLength(count)
 })
 
 test('the results are divided by suite, and omit the recorded tests of internals', () => {

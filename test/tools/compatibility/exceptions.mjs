@@ -7,7 +7,7 @@
  * @property {string} file The test file or the suite, by its path in the release.
  * @property {string} title The full title, as the run prints it, such as `step.suite > steps > runs a step once`.
  * @property {string} [corrects] The wrong result that the test asserts.
- * @property {string} [internal] Instead of `corrects`: the name of the changed internal. The file must import it.
+ * @property {string} [internal] Instead of `corrects`: a changed internal that the file or its helpers import.
  * @property {readonly string[]} [stores] For a test of a suite that fails or exists only on some stores.
  *
  * @type {readonly Exception[]}

@@ -4,6 +4,7 @@ import { posix } from 'node:path'
 /** The deploys are left out, because they build even older releases. */
 export const isGated = (file) => /^test\/(api|contract|system)\/(?!deploys\/)/.test(file)
 
+const SETUP_FILE = 'test/support/shared-process.ts'
 const DEFAULT_STORES = ['memory', 'redis', 'postgres']
 /** The other system tests take as long as the rest of CI, so a change to a shared helper must not start them all. */
 const DEFAULT_FOLDERS = /^test\/(api|contract|system\/(cli|docs|package|pool|worker))\//
@@ -31,7 +32,7 @@ function listTests({ files, projects }) {
     )
 }
 
-const digestsOf = ({ files }, { file, entry }) => files.usedBy([file, entry]).map((each) => files.digestOf(each))
+const usedBy = ({ files }, { file, entry, store }) => files.usedBy([file, store ? entry : SETUP_FILE])
 
 /**
  * Only the release's layout decides whether a test is selected, so no later change can remove one. `run` is:
@@ -50,14 +51,16 @@ export function selectTests(release, current) {
   function runOf(test) {
     const place = release.placeOf(test.file)
     if (place.includes('/slow/') || (test.store && !DEFAULT_STORES.includes(test.store))) return 'all-stores'
+    const isDefault = DEFAULT_FOLDERS.test(place)
     const digest = release.files.digestOf(test.file)
-    const unedited = inCi.filter((each) => each.digest === digest)
-    if (!DEFAULT_FOLDERS.test(place)) return unedited.length === 0 ? 'changed' : 'all-stores'
-    const needed = digestsOf(release, test)
-    const copies = unedited.filter((copy) => {
-      const found = new Set(digestsOf(current, copy))
-      return needed.every((each) => found.has(each))
+    // A system test may have its assertions in suites, which count as a part of the file.
+    const needed = usedBy(release, test).filter((file) => isDefault || file.endsWith('.suite.ts'))
+    const copies = inCi.filter((copy) => {
+      if (copy.digest !== digest) return false
+      const found = new Set(usedBy(current, copy).map((file) => current.files.digestOf(file)))
+      return needed.every((file) => found.has(release.files.digestOf(file)))
     })
+    if (!isDefault) return copies.length === 0 ? 'changed' : 'all-stores'
     if (copies.some(({ store }) => store === test.store)) return 'unchanged'
     return copies.length === 0 || current.storesOf(place).includes(test.store) ? 'changed' : 'all-stores'
   }

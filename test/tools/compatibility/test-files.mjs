@@ -10,6 +10,9 @@ const INPUTS = ['test', 'docs', 'examples', 'scripts', 'bench']
 const SCRIPT = /\.[cm]?[jt]s$/
 /** A whole string, or the part of a template before its first placeholder. */
 const PATH = /(?<=['"`])#?[\w./-]+(?=['"`]|\$\{)/g
+/** Paths in the build and the dependencies, which a fresh checkout lacks. */
+const GENERATED = /^(#?dist|node_modules)(\/|$)|^src\/.*\.js$/
+const INTERNAL = /^#dist\/|\.\.\/(dist|src|workers)\/|\/port\.ts$/
 const OWN_MODULE = /^(\.|#dist\/|holdfast(\/|$))/
 
 function listFiles(root, folder) {
@@ -44,25 +47,37 @@ export class TestFiles {
     return this.#read(file).digest
   }
 
-  /** Returns the values that a script imports from the port, or from modules that are no entry points. */
+  /** Returns the names that a file imports from the port, or from modules that are no entry points. */
   internalsOf(file) {
-    const isInternal = (from) => /^#dist\/|\.\.\/(dist|src|workers)\/|\/port\.ts$/.test(from)
-    const isEntryPoint = (from) => this.#entryPoints.some((path) => from.endsWith(path))
-    return this.#read(file).imports.filter(({ from }) => isInternal(from) && !isEntryPoint(from))
+    if (!this.#files.has(file) || !SCRIPT.test(file)) return []
+    const { staticImports } = parseSync(file, readFileSync(join(this.root, file), 'utf8')).module
+    return staticImports.flatMap(({ moduleRequest: { value: from }, entries }) =>
+      this.#isInternal(from)
+        ? entries.map(({ importName, localName, isType }) => ({
+            name: importName.name ?? localName.value,
+            from,
+            isType,
+          }))
+        : [],
+    )
   }
 
   /** Returns these files, and all that they name, directly or through others. In doubt, a file counts as used. */
   usedBy(files) {
-    const used = new Set(files)
+    const used = new Set(files.filter((file) => this.#files.has(file)))
     for (const user of used) for (const file of this.#read(user).names) if (file !== PORT) used.add(file)
     return [...used]
+  }
+
+  #isInternal(specifier) {
+    return INTERNAL.test(specifier) && !this.#entryPoints.some((path) => specifier.endsWith(path))
   }
 
   #read(file) {
     if (!this.#contents.has(file)) {
       const text = readFileSync(join(this.root, file), 'utf8')
-      const { code, ...uses } = SCRIPT.test(file) ? this.#parse(file, text) : { code: text, names: [], imports: [] }
-      this.#contents.set(file, { digest: hash('sha256', code), ...uses })
+      const { code, names } = SCRIPT.test(file) ? this.#parse(file, text) : { code: text, names: [] }
+      this.#contents.set(file, { digest: hash('sha256', code), names })
     }
     return this.#contents.get(file)
   }
@@ -72,44 +87,41 @@ export class TestFiles {
     if (compiled.errors.length > 0) throw new Error(`Could not parse ${file}: ${compiled.errors[0].message}`)
     const { code } = minifySync('script.js', compiled.code, { compress: false, mangle: false })
     const names = (code.match(PATH) ?? []).flatMap((path) => this.#resolve(file, path))
-    const [imports, bindings] = [[], []]
+    const { staticImports } = parseSync('script.js', code).module
+    const bindings = []
     let body = code
-    for (const { start, end, moduleRequest, entries } of parseSync(
-      'script.js',
-      code,
-    ).module.staticImports.toReversed()) {
-      const from = moduleRequest.value
-      imports.push(...entries.map(({ importName }) => ({ name: importName.name ?? '*', from })))
-      // A move changes the order of these imports, and may join them.
-      if (!OWN_MODULE.test(from) || entries.length === 0) continue
-      bindings.push(...entries.map(({ localName }) => localName.value))
+    for (const { start, end, moduleRequest, entries } of staticImports.toReversed()) {
+      // A move changes the order of these imports, and may join them. The port may also rename an internal.
+      if (!OWN_MODULE.test(moduleRequest.value) || entries.length === 0) continue
+      const isInternal = this.#isInternal(moduleRequest.value)
+      for (const { importName, localName } of entries)
+        bindings.push(`${isInternal ? localName.value : importName.name} as ${localName.value}`)
       body = body.slice(0, start) + body.slice(end)
     }
-    return {
-      names,
-      imports,
-      code: `${bindings.sort()}\n${body.replace(PATH, (path) => this.#withoutFolders(file, path))}`,
-    }
+    return { names, code: `${bindings.sort()}\n${body.replace(PATH, (path) => this.#withoutFolders(file, path))}` }
   }
 
   #withoutFolders(file, path) {
+    // These are usually data, and no move changes them.
+    if (['.', './', '..'].includes(path)) return path
     const target = posix.join(path.startsWith('.') ? posix.dirname(file) : '.', path)
-    const isBuilt = /^(#?dist\/)?src\/.*\.js$|^integrations\//.test(target)
-    return isBuilt || existsSync(join(this.root, target)) ? posix.basename(target) : path
+    return GENERATED.test(target) || existsSync(join(this.root, target)) ? posix.basename(target) : path
   }
 
   #resolve(file, path) {
-    const targets = [posix.join(file, '..', path), path].map((target) => target.replace(/\/$/, ''))
+    // The files of a packed tarball are in the folder `package`.
+    const targets = [posix.join(file, '..', path), path.replace(/^package\//, '')].map((target) =>
+      target.replace(/\/$/, ''),
+    )
     const named = targets.filter((target) => this.#files.has(target))
     if (named.length > 0) return named
-    // A folder stands for its files, unless it holds the tests or the programs of many features.
-    const folders = targets.filter((target) => !/^(scripts|bench|test(\/support(\/\w+)?)?)$/.test(target))
-    const below = folders.flatMap((folder) => this.#filesBelow(folder))
-    const programs = file.startsWith('test/') ? (this.#programs.get(posix.basename(path)) ?? []) : []
-    return [...below.filter((each) => !/\.(test|suite)\.ts$/.test(each)), ...programs]
-  }
-
-  #filesBelow(folder) {
-    return existsSync(join(this.root, folder)) ? this.all.filter((file) => file.startsWith(`${folder}/`)) : []
+    // A folder of the manual, of an example or of a test's own data stands for its files.
+    const isOwn = (folder) => !file.startsWith('test/support/') && folder.startsWith(`${posix.dirname(file)}/`)
+    const below = targets
+      .filter((folder) => (/^(docs|examples)\b/.test(folder) || isOwn(folder)) && existsSync(join(this.root, folder)))
+      .flatMap((folder) => this.all.filter((each) => each.startsWith(`${folder}/`)))
+    const programs =
+      file.startsWith('test/') && !path.endsWith('/') ? (this.#programs.get(posix.basename(path)) ?? []) : []
+    return below.some((each) => /^test\/.*\.test\.ts$/.test(each)) ? programs : [...below, ...programs]
   }
 }

@@ -7,20 +7,25 @@ const reasonOf = ({ corrects, internal }) => corrects ?? `The internal ${interna
 /**
  * Returns a failure for each exception that has no valid reason.
  * @param {readonly import('./exceptions.mjs').Exception[]} exceptions
- * @param {(file: string) => readonly string[]} internalsOf The internal names that a file of the release imports.
+ * @param {import('./test-files.mjs').TestFiles} files The files of the release.
  */
-export const checkReasons = (exceptions, internalsOf) =>
+export const checkReasons = (exceptions, files) =>
   exceptions.flatMap(({ file, title, corrects, internal }) => {
     if (internal === undefined)
       return corrects ? [] : `the exception needs \`corrects\` or \`internal\`: ${file}: ${title}`
-    return internalsOf(file).includes(internal) ? [] : `${file} imports no internal named ${internal}: ${title}`
+    // The title of a type error starts with its file.
+    const importer = file.endsWith('.json') ? title.split('(')[0] : file
+    const imported = files.usedBy([importer]).flatMap((each) => files.internalsOf(each))
+    return imported.some(({ name }) => name === internal)
+      ? []
+      : `${file} imports no internal named ${internal}: ${title}`
   })
 
 /**
  * Returns one result for each planned test file and suite, without the release's tests of internals.
  * @param {readonly object[]} files The results of the files that Vitest has run.
  * @param {readonly import('./selection.mjs').Test[]} planned
- * @param {Readonly<Record<string, readonly string[]>>} unitTests The titles of those tests, by file.
+ * @param {Readonly<Record<string, readonly string[]>>} unitTests The titles of those tests, by file. Suites have none.
  */
 export const gatedResults = (files, planned, unitTests) =>
   files.flatMap((result) =>
