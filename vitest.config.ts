@@ -38,7 +38,7 @@ class SlowFirst extends BaseSequencer {
   }
 }
 
-/** The settings of every test run. The configurations in test/system/servers and test/system/runtimes add their own files. */
+/** The settings of every test run. The configurations in test/system/{servers,runtimes} add their own files. */
 export const base = defineConfig({
   resolve: {
     alias: [

@@ -1,4 +1,4 @@
-// Runs test/system/servers/features.suite.ts on the oldest and newest supported servers, and prints the versions that they report.
+// Runs the feature suite on the oldest and newest supported servers, and prints the versions that they report.
 //   npm run test:servers [-- TARGET...]
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'

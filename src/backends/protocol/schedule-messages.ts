@@ -1,5 +1,5 @@
 /**
- * Protocol messages for schedules. `src/rules/schedules/` decides what a schedule means and when it fires. A store treats the
+ * Messages for schedules. `src/rules/schedules/` decides what a schedule means and when it fires. A store treats the
  * record as opaque and replaces it by compare-and-swap on the revision, so when several processes find the same tick
  * due, only one enqueues its job.
  */

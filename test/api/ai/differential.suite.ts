@@ -1,6 +1,6 @@
 /**
  * Runs seeded conversations through the plain AI SDK, and through Holdfast with crashes and provider errors. The real
- * providers must send the same requests, and the page must end with the same messages. `test/system/chaos/chat` continues
+ * providers must send the same requests, and the page must end with the same messages. `system/chaos/chat` continues
  * this comparison with the user's other actions, and with killed processes.
  */
 import type { UIMessage } from 'ai'

@@ -1,4 +1,4 @@
-/** Tests the options that end `runUntilEmpty`. `test/api/worker/run-limits.test.ts` covers their timing in virtual time. */
+/** Tests the options that end `runUntilEmpty`. `run-limits.test.ts` covers their timing in virtual time. */
 import { once } from 'node:events'
 import type { Holdfast, JobContract, Middleware } from 'holdfast'
 import {

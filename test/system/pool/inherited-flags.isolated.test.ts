@@ -1,4 +1,4 @@
-/** Tests the flags that handlers inherit. `test/system/runtimes/parity.suite.ts` covers more preloads, and real loaders. */
+/** Tests the flags that handlers inherit. `system/runtimes/parity.suite.ts` covers more preloads, and real loaders. */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
