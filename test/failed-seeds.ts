@@ -18,7 +18,7 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
   },
   {
     seed: 4,
-    file: 'test/contract/machines/suites.test.ts',
+    file: 'test/api/machines/suites.test.ts',
     store: 'memory',
     bug: 'a late timer skipped past a waiting event',
   },

@@ -31,7 +31,15 @@ export const runsSuites = (file: string): boolean => file.endsWith('/suites.test
 
 const EVERY_STORE = ['contract', 'api/every-store']
 /** The fixed server of all other API suites is Redis. */
-const ON_POSTGRES = ['api/entities', 'api/hooks', 'api/machines', 'api/results', 'api/sequences', 'api/streams']
+const ON_POSTGRES = [
+  'api/blobs',
+  'api/entities',
+  'api/hooks',
+  'api/machines',
+  'api/results',
+  'api/sequences',
+  'api/streams',
+]
 
 /** Returns the stores on which CI runs a suite. */
 export function storesOf(file: string): readonly StoreName[] {

@@ -774,7 +774,7 @@ export const MUTANTS = [
   {
     guard: 'sub-jobs-respect-concurrency',
     change: 'false',
-    file: 'test/contract/subjobs/suites.test.ts',
+    file: 'test/api/subjobs/suites.test.ts',
     store: 'memory',
     test: 'sub-jobs starts at most `concurrency` sub-jobs, in order, when two clients run them',
   },

@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import { defineJob, type Holdfast, handle, type JobHandle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import type { Child } from '../../../support/child.ts'
-import { eventually, gate, nextEvent } from '../../../support/event.ts'
-import { ageExpiredLeases } from '../../../support/expired-lease.ts'
-import { over } from '../../../support/faulty-backend.ts'
-import { requirePosix } from '../../../support/platform.ts'
-import { isSharedByProcesses, type SuiteContext } from '../../../support/suites/harness.ts'
+import type { Child } from '../../support/child.ts'
+import { eventually, gate, nextEvent } from '../../support/event.ts'
+import { ageExpiredLeases } from '../../support/expired-lease.ts'
+import { over } from '../../support/faulty-backend.ts'
+import { requirePosix } from '../../support/platform.ts'
+import { isSharedByProcesses, type SuiteContext } from '../../support/suites/harness.ts'
 
 const FAST_MS = 2_000
 const SLOW_MS = 10_000

@@ -4,8 +4,8 @@
  */
 import { defineJob, type EnqueueOptions, type Holdfast } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { within } from '../../../support/event.ts'
-import { isSharedByProcesses, type SuiteContext } from '../../../support/suites/harness.ts'
+import { within } from '../../support/event.ts'
+import { isSharedByProcesses, type SuiteContext } from '../../support/suites/harness.ts'
 
 const task = defineJob<string>('task')
 const GOOD = 50

@@ -2,13 +2,13 @@
 import type { ConnectOptions, Holdfast } from 'holdfast'
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
-import { codeOf, eventually, gate } from '../../../support/event.ts'
-import { requirePosix } from '../../../support/platform.ts'
-import { seeds } from '../../../support/seeds.ts'
-import { BlobFolder, GRACE_MS, large, sweep } from '../../../support/suites/blobs/blob-folder.ts'
-import type { Harness, SuiteContext } from '../../../support/suites/harness.ts'
+import { codeOf, eventually, gate } from '../../support/event.ts'
+import { requirePosix } from '../../support/platform.ts'
+import { seeds } from '../../support/seeds.ts'
+import { BlobFolder, GRACE_MS, large, sweep } from '../../support/suites/blobs/blob-folder.ts'
+import type { Harness, SuiteContext } from '../../support/suites/harness.ts'
 
-const WORKLOAD = new URL('../../../support/blob-workload.mjs', import.meta.url)
+const WORKLOAD = new URL('../../support/blob-workload.mjs', import.meta.url)
 const { codec, echo, handlers, journal, runUntilCrash } = await import(WORKLOAD.href)
 const CRASHES = 3
 

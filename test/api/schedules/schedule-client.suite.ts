@@ -1,9 +1,9 @@
 /** Tests schedules through the public API. Each tick creates one job, regardless of concurrent clients and downtime. */
 import { defineJob, type Holdfast, handle, type JobContext, type ScheduleOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { codeOf, nextEvent } from '../../../support/event.ts'
-import { valueIn } from '../../../support/observe/exposition.ts'
-import type { SuiteContext } from '../../../support/suites/harness.ts'
+import { codeOf, nextEvent } from '../../support/event.ts'
+import { valueIn } from '../../support/observe/exposition.ts'
+import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const SECOND = 1_000
 const MINUTE = 60_000

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { defineJob, handle, inThread, type JobPage, retry } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { eventually, gate, nextEvent, within } from '../../../support/event.ts'
-import { isSharedByProcesses, type SuiteContext } from '../../../support/suites/harness.ts'
+import { eventually, gate, nextEvent, within } from '../../support/event.ts'
+import { isSharedByProcesses, type SuiteContext } from '../../support/suites/harness.ts'
 
 const task = defineJob<unknown>('task')
 /** Lease of a process that gets killed. The test expires it by advancing the clock. */
@@ -17,7 +17,7 @@ const DEAD_LEASE_MS = 60_000
 const HEALTHY_LEASE_MS = 1_200
 /** The number of jobs that a worker holds at the default concurrency. */
 const HELD = 6
-const BEHAVIOUR = new URL('../../../support/handlers/thread-behaviour.mjs', import.meta.url)
+const BEHAVIOUR = new URL('../../support/handlers/thread-behaviour.mjs', import.meta.url)
 
 function runFile(): { readonly path: string; runs(): readonly string[] } {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-runs-'))
