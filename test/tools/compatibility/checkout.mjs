@@ -4,7 +4,7 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSyn
 import { dirname, join, posix } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseSync } from 'rolldown/utils'
-import { PORT } from './test-files.mjs'
+import { PORT, REDIS_RECOUNT } from './test-files.mjs'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 /** Tests that check the version or the entry points read `package.json`. The source is no contract, so it stays. */
@@ -29,6 +29,8 @@ export function extractRelease(commit, folder) {
  */
 export function installCurrentBuild(folder) {
   for (const path of FROM_CURRENT) cpSync(join(ROOT, path), join(folder, path))
+  for (const path of ['test', 'test/support'].map((parent) => join(folder, parent, REDIS_RECOUNT)))
+    if (existsSync(path)) cpSync(join(ROOT, 'test/support', REDIS_RECOUNT), path)
   cpSync(process.env.HOLDFAST_DIST ?? join(ROOT, 'dist'), join(folder, 'dist'), { recursive: true })
   for (const path of DEPENDENCIES) if (existsSync(join(ROOT, path))) symlinkSync(join(ROOT, path), join(folder, path))
 }
