@@ -55,6 +55,8 @@ export interface QueueRetention {
   readonly deadCount: number | null
   /** Present if the retention of completed jobs was set explicitly, although its limits may equal the defaults. */
   readonly isCompletedSet?: true
+  /** Present if the age of cancelled jobs was set explicitly, although it equals the default. */
+  readonly isCancelledSet?: true
 }
 
 export const isDefaultForCompleted = ({ completedMs, completedCount, isCompletedSet }: QueueRetention): boolean =>
@@ -62,6 +64,9 @@ export const isDefaultForCompleted = ({ completedMs, completedCount, isCompleted
 
 export const isSetToDefaultAge = (retention: QueueRetention): boolean =>
   retention.completedMs === DEFAULTS.keepCompletedMs && !isDefaultForCompleted(retention)
+
+export const hasSetCancelledAge = ({ cancelledMs, isCancelledSet }: QueueRetention): boolean =>
+  cancelledMs !== DEFAULTS.cancelledRetentionMs || isCancelledSet === true
 
 const markIfSet = (retention: QueueRetention, setting: unknown): QueueRetention =>
   setting !== undefined && isDefaultForCompleted(retention) ? { ...retention, isCompletedSet: true } : retention
@@ -183,6 +188,8 @@ function parseQueueRetention(
     if (age !== undefined) retention[`${state}Ms`] = parseAge(age, `${field}.age`)
     if (count !== undefined) retention[`${state}Count`] = parseInteger(count, `${field}.count`, 0, LIMITS.keepCount)
   }
+  const cancelledAge = typeof input.cancelled === 'object' ? input.cancelled.age : input.cancelled
+  if (cancelledAge !== undefined && !hasSetCancelledAge(retention)) retention.isCancelledSet = true
   return markIfSet(retention, input.completed)
 }
 

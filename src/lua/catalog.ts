@@ -50,6 +50,8 @@ export const SCRIPT_NAMES = [
   'move_write',
   'outbox_read',
   'outbox_trim',
+  'owner_queues',
+  'owner_record',
   'queue_expire_deadlines',
   'queue_drop',
   'queue_feed',

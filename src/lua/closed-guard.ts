@@ -10,6 +10,8 @@ const UNGUARDED = new Set([
   // These change nothing that a move copies.
   ...['archive_setting', 'archive_write', 'clock_mark', 'queue_wait', 'series_add', 'wake_push'],
   ...['worker_heartbeat', 'worker_remove'],
+  // A move copies these records, but does not depend on them.
+  ...['owner_queues', 'owner_record'],
   // These check the mark themselves.
   ...['move_mark', 'move_slot', 'move_write'],
 ])

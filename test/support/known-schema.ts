@@ -43,6 +43,7 @@ export const KNOWN_TABLES: readonly string[] = [
   'parent',
   'publish_receipt',
   'queue_policy',
+  'retention_owner',
   'schedule',
   'sequence',
   'sequence_deferred',

@@ -40,6 +40,7 @@ import { changePolicy, demandLimitsOf, policyOf, restrictionsOf, usageOf } from 
 import { readOutputPage } from './live-output/chunks.ts'
 import { ClockMark, repairJobs } from './maintenance/clock.ts'
 import { deferredTypesIn, expire, maintain, purge, readFinished } from './maintenance/maintenance.ts'
+import { RetentionOwners } from './maintenance/retention-owners.ts'
 import { StoredValues } from './maintenance/values.ts'
 import { Series, Workers } from './maintenance/workers.ts'
 import { Schedules } from './schedules/schedules.ts'
@@ -49,6 +50,7 @@ import { Streams } from './streams/streams.ts'
 import { describeTopics } from './topics/topics.ts'
 
 export class MemoryStore {
+  private readonly owners = new RetentionOwners({ now: () => this.clock.now() })
   private readonly jobs = new Map<JobId, JobRow>()
   private readonly running = new InFlightSet<JobRow>()
   /** Finished jobs whose record or output has an expiry time. */
@@ -59,7 +61,7 @@ export class MemoryStore {
   private readonly schedules = new Schedules()
   private readonly series = new Series()
   private readonly streams = new Streams()
-  private readonly dependencies = new Dependencies(this.jobs, (row) => {
+  private readonly dependencies = new Dependencies(this.jobs, this.owners, (row) => {
     this.queue(row.definition.queue).markStale()
     this.afterTransition(row)
   })
@@ -78,6 +80,7 @@ export class MemoryStore {
     expiring: this.expiring,
     running: this.running,
     queues: this.queues,
+    owners: this.owners,
     queue: (name: string) => this.queue(name),
     enqueue: (jobs: readonly JobDefinition[]) => this.enqueue({ jobs }),
     forget: (row: JobRow) => this.forget(row),
@@ -208,6 +211,7 @@ export class MemoryStore {
       if (request.series !== undefined) this.series.add(request.series, this.clock.now())
       return this.workers.heartbeat(request, this.clock.now(), this.schedules)
     },
+    'retention.record': (request) => this.owners.record(request),
     'worker.members': (request) => this.workers.changesSince(request.since, this.clock.now()),
     'worker.list': (request) => this.workers.list(request, this.clock.now()),
     'store.series': (request) => this.series.read(request, this.clock.now()),
@@ -432,7 +436,7 @@ export class MemoryStore {
 
   private deadLetterExpired(queue: Queue, now: number, retentionMs: number | null): JobId[] {
     return Array.from(queue.takeDeadlined(now), (row) => {
-      deadLetter(row, DEADLINE_FAILURE, { now, retentionMs })
+      deadLetter(row, DEADLINE_FAILURE, { now, retentionMs: this.owners.raise(row, 'dead', retentionMs) })
       queue.markStale()
       this.onFinished(row)
       return row.definition.id
@@ -469,7 +473,8 @@ export class MemoryStore {
       if (row === undefined) return 'gone' as const
       // @guard memory-reap-checks-lease
       if (!row.isLeasedWith(decision.token) || row.run.leaseExpiresAt > now) return 'leaseLost' as const
-      const ackResult = this.applyAck(decision, now)
+      const retentionMs = this.owners.raise(row, decision.kind === 'dead' ? 'dead' : 'cancelled', decision.retentionMs)
+      const ackResult = this.applyAck({ ...decision, retentionMs }, now)
       // @guard memory-reap-clears-token
       row.run.token = null
       return ackResult

@@ -467,6 +467,18 @@ CREATE TABLE holdfast.unknown_type (
   PRIMARY KEY (namespace_id, queue, type)
 );
 
+-- The ages that workers have recorded for their job types (see protocol/retention-messages.ts). NULL means forever.
+CREATE TABLE holdfast.retention_owner (
+  namespace_id integer NOT NULL,
+  queue text COLLATE "C" NOT NULL,
+  type text COLLATE "C" NOT NULL,
+  cancelled_ms bigint,
+  is_cancelled_set boolean NOT NULL,
+  dead_ms bigint,
+  expires_at bigint NOT NULL,
+  PRIMARY KEY (namespace_id, queue, type)
+);
+
 -- Queues whose jobs run in strict order per key. Each job is parked in a partition queue, of which only the head can
 -- run. The head is the job that was already claimed, or else the first by `position`.
 CREATE TABLE holdfast.topic (

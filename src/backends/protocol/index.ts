@@ -11,6 +11,7 @@ import type { JobProtocol } from './job-messages.ts'
 import type { KeyProtocol } from './key-messages.ts'
 import type { LimitProtocol } from './limit-messages.ts'
 import type { LiveOutputProtocol } from './live-output-messages.ts'
+import type { RetentionProtocol } from './retention-messages.ts'
 import type { ScheduleProtocol } from './schedule-messages.ts'
 import type { SequenceProtocol } from './sequence-messages.ts'
 import type { StepProtocol } from './step-messages.ts'
@@ -29,6 +30,7 @@ export interface BackendProtocol
     KeyProtocol,
     LimitProtocol,
     LiveOutputProtocol,
+    RetentionProtocol,
     ScheduleProtocol,
     SequenceProtocol,
     StepProtocol,
@@ -82,6 +84,7 @@ export * from './key-messages.ts'
 export type * from './limit-messages.ts'
 export * from './live-output-messages.ts'
 export type * from './move-records.ts'
+export * from './retention-messages.ts'
 export type * from './schedule-messages.ts'
 export * from './sequence-messages.ts'
 export * from './step-messages.ts'

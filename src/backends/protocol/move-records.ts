@@ -16,6 +16,7 @@ import type { EntityKind, StoredEntity } from './entity-messages.ts'
 import type { StoredJob, StoredLogLine } from './job-messages.ts'
 import type { KeyOverride } from './key-messages.ts'
 import type { OutputChunk } from './live-output-messages.ts'
+import type { StoredOwner } from './retention-messages.ts'
 import type { StoredSchedule } from './schedule-messages.ts'
 import type { StoredCheckpoint, StoredSignal } from './step-messages.ts'
 import type { Pause, QueueLimits } from './store-messages.ts'
@@ -143,6 +144,8 @@ export interface MoveRecords {
   }
   queue: MovedQueue
   key: MovedKey
+  /** Sorted by type. A worker that starts can change these records even in a closed namespace. */
+  retention: { readonly queue: string; readonly owners: readonly StoredOwner[] }
   /**
    * The jobs of one queue are exported in enqueue order, whatever their states. Queues should be interleaved by enqueue
    * time, because a SQL target lists all jobs in the order of their import. A job brings its idempotency key.

@@ -32,6 +32,7 @@ import { markClock, repairTimes } from './maintenance/clock.ts'
 import { createTrim, readFinished, type Trim } from './maintenance/finished-jobs.ts'
 import { Inspector, inspectSpace } from './maintenance/inspector.ts'
 import { readQueueMemory, readSharedMemory } from './maintenance/memory-usage.ts'
+import { recordOwners } from './maintenance/retention-owners.ts'
 import { readSeries } from './maintenance/series.ts'
 import { skippedTypes } from './maintenance/skipped-types.ts'
 import { scanValues, swapValue } from './maintenance/values.ts'
@@ -206,6 +207,7 @@ export class RedisStore {
       for (const queue of queuesLeftBy(request)) this.context.queues.wakeOthers(queue)
       return reply
     },
+    'retention.record': (request) => recordOwners(this.session, request),
     'worker.members': (request) => readMembers(this.session, request),
     'worker.list': (request) => listWorkers(this.session, request),
     'store.health': async (request) => {

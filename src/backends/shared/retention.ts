@@ -1,7 +1,7 @@
 /** Pure functions that resolve the retention settings of a queue and limit a job's attempt history. */
 
 import type { AttemptRecord } from '../../core/job.ts'
-import type { DeadRetention, RetentionCounts, StateCounts } from '../protocol/index.ts'
+import type { DeadRetention, OwnerAges, RetentionCounts, StateCounts } from '../protocol/index.ts'
 import { SET_BACK_MS } from './cursor.ts'
 
 /** Returns the retention period for the queue's dead-lettered jobs. Null means forever. */
@@ -11,6 +11,21 @@ export function deadRetentionIn(
 ): number | null {
   if (deadRetentionMsByQueue === undefined || !Object.hasOwn(deadRetentionMsByQueue, queue)) return deadRetentionMs
   return deadRetentionMsByQueue[queue] ?? null
+}
+
+/** How a job finishes without its worker. `cancelCall` is a cancellation by `job.cancel`. */
+export type UnattendedFinish = 'dead' | 'cancelled' | 'cancelCall'
+
+/** Raises an age to that of the job's owner. Null means forever. `owner_retention.lua` has the same rule. */
+export function atLeastOwnerAge(
+  owner: OwnerAges | undefined,
+  finish: UnattendedFinish,
+  ageMs: number | null,
+): number | null {
+  // With `keepCancelled: 0`, the caller expects that the job's idempotency key is free afterwards.
+  if (owner === undefined || (finish === 'cancelCall' && !owner.isCancelledSet)) return ageMs
+  const ownerMs = finish === 'dead' ? owner.deadMs : owner.cancelledMs
+  return ownerMs === null || ageMs === null ? null : Math.max(ownerMs, ageMs)
 }
 
 export interface QueueCounts extends StateCounts {

@@ -29,6 +29,7 @@ import { liveOutput } from './live-output/chunks.ts'
 import { markClock, repairTimes } from './maintenance/clock.ts'
 import { createTrim, readFinished } from './maintenance/finished-jobs.ts'
 import { maintain, skippedTypes } from './maintenance/maintenance.ts'
+import { recordOwners } from './maintenance/retention-owners.ts'
 import { scanValues, swapValue } from './maintenance/values.ts'
 import { heartbeat, listSeries, members, workers } from './maintenance/workers.ts'
 import type { Plan } from './plan.ts'
@@ -104,6 +105,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'queue.skipped': skippedTypes,
     'queue.purge': purge,
     'store.maintain': (request) => maintain(request, trim, fence),
+    'retention.record': recordOwners,
     'value.scan': scanValues,
     'value.swap': swapValue,
     'clock.mark': markClock,

@@ -375,6 +375,18 @@ CREATE TABLE holdfast_unknown_type (
   PRIMARY KEY (namespace_id, queue, type)
 ) STRICT, WITHOUT ROWID;
 
+-- The ages that workers have recorded for their job types (see protocol/retention-messages.ts). NULL means forever.
+CREATE TABLE holdfast_retention_owner (
+  namespace_id INTEGER NOT NULL,
+  queue TEXT NOT NULL,
+  type TEXT NOT NULL,
+  cancelled_ms INTEGER,
+  is_cancelled_set INTEGER NOT NULL,
+  dead_ms INTEGER,
+  expires_at INTEGER NOT NULL,
+  PRIMARY KEY (namespace_id, queue, type)
+) STRICT, WITHOUT ROWID;
+
 -- Queues whose jobs run in strict order per key. Each job is parked in a partition queue, of which only the head can
 -- run. The head is the job that was already claimed, or else the first by `position`.
 CREATE TABLE holdfast_topic (

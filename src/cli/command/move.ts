@@ -11,6 +11,7 @@ const KIND_LABELS: Readonly<Record<MoveProgress['kind'], string>> = {
   limit: 'named limits',
   queue: 'queue policies and topics',
   key: 'concurrency keys',
+  retention: 'retention settings',
   job: 'jobs',
   chunk: 'live output chunks',
   dependency: 'dependencies',

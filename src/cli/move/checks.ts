@@ -1,7 +1,7 @@
 /** The conditions for a move. Each check only reads, and returns the problem or null. */
 import { randomUUID } from 'node:crypto'
 import type { Capabilities, CapabilityName } from '../../backends/capabilities.ts'
-import { CLOCK_TOLERANCE_MS } from '../../backends/protocol/index.ts'
+import { CLOCK_TOLERANCE_MS, type MoveKind } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { formatDuration } from '../../observe/explain/wording.ts'
 import { infosOf, seenAndLoadingWorkers } from '../../worker/worker-list.ts'
@@ -29,9 +29,10 @@ export async function checkWorkers({ backend, label }: Store): Promise<string | 
   return `worker ${worker.id} (pid ${worker.pid} on ${worker.host}) is live on ${label}; stop all workers and stream consumers first. If it has crashed, wait for its heartbeat to expire`
 }
 
+/** A namespace in which a worker has only been started counts as empty. */
 async function firstRecord(store: Store): Promise<string | null> {
   for await (const { kind, records } of readPages(store, false))
-    if (records[0] !== undefined) return nameOf(kind, records[0])
+    if (kind !== 'retention' && records[0] !== undefined) return nameOf<MoveKind>(kind, records[0])
   return null
 }
 

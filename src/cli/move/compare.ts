@@ -17,6 +17,7 @@ const NAMES: { readonly [Kind in MoveKind]: (record: MoveRecords[Kind]) => strin
   limit: ({ id }) => id,
   queue: ({ queue }) => queue,
   key: ({ queue, key }) => `${key} of queue ${queue}`,
+  retention: ({ queue }) => `of queue ${queue}`,
   job: ({ id }) => id,
   chunk: ({ id, end }) => `${end} of job ${id}`,
   dependency: ({ parent, child }) => `of ${child} on ${parent}`,
@@ -66,8 +67,10 @@ const withGroupsByName = (stream: MovedStream): object => ({
 function pageVisitor(visit: Visitor, horizon: number): (page: Page) => void {
   const lastJobs = new Map<string, string>()
   return ({ kind, records }) => {
+    // A worker that starts during the move changes these.
+    if (kind === 'retention') return
     for (const record of records) {
-      const name = nameOf(kind, record)
+      const name = nameOf<MoveKind>(kind, record)
       if (kind === 'job') {
         const { queue, id } = record as MovedJob
         visit(name, record, lastJobs.get(queue))

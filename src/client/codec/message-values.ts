@@ -285,4 +285,5 @@ export const MESSAGE_VALUES: { readonly [T in MessageType]: MessageValues<T> } =
   'value.scan': NO_VALUES,
   'value.swap': NO_VALUES,
   'worker.members': NO_VALUES,
+  'retention.record': NO_VALUES,
 }

@@ -28,6 +28,7 @@ local release_child = require('dependencies/release_child')
 local finish = require('jobs/ack/finish')
 local add_waiting = require('jobs/waiting/add_waiting')
 local remove_waiting = require('jobs/waiting/remove_waiting')
+local owner_retention = require('maintenance/owner_retention')
 
 local function read_notifications()
   local notifications = {}
@@ -57,7 +58,7 @@ local function finish_child(queue, notification, priority)
   redis.call('HSET', Key.failures, id, notification.failure)
   local final = { set = Key.cancelled, state = RunState.CANCELLED, code = '' }
   if is_dead then final = { set = Key.dlq, state = RunState.DEAD, code = notification.error_code } end
-  final.retention_ms = notification.retention_ms
+  final.retention_ms = owner_retention.raise(id, is_dead and 'dead' or 'cancelled', notification.retention_ms)
   finish.finish_job(queue, id, add_waiting.first_run(header), final)
   return is_dead and NotifyCode.DEAD or NotifyCode.CANCELLED
 end

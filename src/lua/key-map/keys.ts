@@ -104,6 +104,7 @@ export const Key = {
   members: 'members', // hash: worker id to its member record
   member_changes: 'member_changes', // sorted set: worker ids, by the last change of their member record
   member_expiry: 'member_expiry', // sorted set: worker ids, by the expiry of their member record
+  owner_queues: 'retention:meta', // sorted set: the queues that have `Meta.OWNER_AGES`, by its expiry
   task_locks: 'task_locks', // hash: lock name to its holder, and `@<holder>` to the names of its locks
   task_lock_expiry: 'task_lock_expiry', // sorted set: the fields of `task_locks`, by expiry
   named_limit: 'named_limit', // string: `named_limit:NAME:KEY` has a `LimitState` as JSON
@@ -145,6 +146,7 @@ export const Meta = {
   FOLLOW_UP_COUNT: 'follow_ups', // the debounced jobs that wait for the owner of their key
   AWAITED_UNTIL: 'waited', // until when a client waits for results
   UNHANDLED_TYPES: 'unknown', // a line `<since> <last reported> <type>` per type that no live worker handles
+  OWNER_AGES: 'retention', // the ages that workers have recorded for their job types (see owner_ages.lua)
   HAS_DEPENDENCIES: 'linked', // present while jobs have dependencies, and while the feed is enabled
   HAS_FEED: 'feed',
   HAS_SEQUENCES: 'has_sequences', // a `SequenceHistory` status, while the queue has sequences, entities or receipts

@@ -5,6 +5,7 @@ local job_record = require('lib/job_record')
 local finish = require('jobs/ack/finish')
 local add_waiting = require('jobs/waiting/add_waiting')
 local remove_waiting = require('jobs/waiting/remove_waiting')
+local owner_retention = require('maintenance/owner_retention')
 
 -- Returns the job's parsed records, or nil if the job is missing or corrupt. The `header` has the values from the
 -- enqueue, and the `run` has the state and attempt counts. A job that has never changed has no stored run.
@@ -22,7 +23,8 @@ end
 local function dead_letter(queue, job, error_code, failure, retention_ms)
   remove_waiting.remove(job.id, job.header, job.has_stored_run and job.run)
   redis.call('HSETNX', Key.failures, job.id, failure)
-  local final = { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = error_code }
+  local age_ms = owner_retention.raise(job.id, 'dead', retention_ms)
+  local final = { set = Key.dlq, state = RunState.DEAD, retention_ms = age_ms, code = error_code }
   finish.finish_job(queue, job.id, job.run, final)
 end
 

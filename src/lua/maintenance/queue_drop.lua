@@ -22,5 +22,8 @@ if has_job_data then return 0 end
 local has_undelivered_events = redis.call('EXISTS', Key.feed) == 1 and redis.call('XLEN', Key.feed) > 0
 if has_undelivered_events then return 0 end
 
+-- The workers' ages also apply to later jobs, and owner_record.lua deletes them when they expire.
+local recorded_ages = redis.call('HGET', Key.meta, Meta.OWNER_AGES)
 redis.call('DEL', Key.meta, Key.dedupe, Key.feed, Key.sequence_history, Key.sequence_positions)
+if recorded_ages then redis.call('HSET', Key.meta, Meta.OWNER_AGES, recorded_ages) end
 return 1

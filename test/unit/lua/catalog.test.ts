@@ -59,6 +59,8 @@ const DRAINING: Readonly<Record<string, string>> = {
   move_mark: 'a full server is a reason to move; writes a few short strings',
   move_slot: 'a full server is a reason to move; writes a few fields',
   outbox_trim: 'removes relayed jobs',
+  owner_queues: 'a worker must start on a full server; writes one name per queue',
+  owner_record: 'a worker must start on a full server; writes one line per job type',
   queue_expire_deadlines: 'finishes jobs',
   queue_drop: 'deletes the keys of an empty queue',
   queue_feed: 'two fields',

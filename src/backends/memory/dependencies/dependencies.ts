@@ -1,4 +1,5 @@
 /** Job dependencies in the memory store. Tracks the `waiting` jobs and the parents that still block them. */
+
 import type { JobId } from '../../../core/job.ts'
 import type {
   NotificationOutcome,
@@ -11,6 +12,7 @@ import type {
 import { deadLetter } from '../jobs/ack.ts'
 import type { JobRow } from '../jobs/row.ts'
 import { toStoredJob } from '../jobs/view.ts'
+import type { RetentionOwners } from '../maintenance/retention-owners.ts'
 import { BackoffSchedule } from './backoff-schedule.ts'
 import { ParentIndex } from './parent-index.ts'
 
@@ -30,6 +32,7 @@ export class Dependencies {
   /** `onMoved` is called for every job that stops waiting for its parents. */
   constructor(
     jobs: ReadonlyMap<JobId, JobRow>,
+    private readonly owners: RetentionOwners,
     private readonly onMoved: (row: JobRow) => void,
   ) {
     this.parents = new ParentIndex(jobs)
@@ -77,7 +80,8 @@ export class Dependencies {
     if (notification.parentOutcome === 'missing') {
       blocked.parentMissingSince ??= now
       if (now - blocked.parentMissingSince < lostAfterMs) return 'blocked'
-      deadLetter(row, notification.failure, { now, retentionMs: notification.deadRetentionMs })
+      const retentionMs = this.owners.raise(row, 'dead', notification.deadRetentionMs)
+      deadLetter(row, notification.failure, { now, retentionMs })
       this.onMoved(row)
       return 'dead'
     }
@@ -85,7 +89,7 @@ export class Dependencies {
     if (notification.parentOutcome === 'failed' && policy === 'cancel') {
       row.move('cancel', now)
       row.run.lastFailure = notification.failure
-      row.markFinished(now, notification.cancelledRetentionMs)
+      row.markFinished(now, this.owners.raise(row, 'cancelled', notification.cancelledRetentionMs))
       this.onMoved(row)
       return 'cancelled'
     }

@@ -15,6 +15,7 @@ import {
   signalsAfter,
 } from '../../protocol/index.ts'
 import type { Dependencies } from '../dependencies/dependencies.ts'
+import type { RetentionOwners } from '../maintenance/retention-owners.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Streams } from '../streams/streams.ts'
 import { deadLetter } from './ack.ts'
@@ -29,6 +30,7 @@ export interface StoreAccess {
   readonly queues: ReadonlyMap<string, Queue>
   readonly dependencies: Dependencies
   readonly streams: Streams
+  readonly owners: RetentionOwners
   enqueue(jobs: readonly JobDefinition[]): unknown
   queue(name: string): Queue
   forget(row: JobRow): void
@@ -61,7 +63,8 @@ export function cancel(
       row.run.cancelRequested = true
       return 'requested' as const
     }
-    finishWithoutAck(store, row, { now, retentionMs, dead })
+    const ageMs = store.owners.raise(row, dead === undefined ? 'cancelCall' : 'dead', retentionMs)
+    finishWithoutAck(store, row, { now, retentionMs: ageMs, dead })
     return 'cancelled' as const
   })
   return { outcomes }

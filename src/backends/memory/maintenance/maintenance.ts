@@ -110,7 +110,7 @@ export function readFinished(
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
 function deadLetterUnknown(
-  { queues, onFinished }: StoreAccess,
+  { queues, owners, onFinished }: StoreAccess,
   request: Request<'store.maintain'>,
   now: number,
 ): readonly JobId[] {
@@ -123,7 +123,8 @@ function deadLetterUnknown(
     if (queue === undefined || !queue.deferred.reportUnhandled(type, types, now)) continue
     const overdue = queue.skippedRows(type).filter(({ updatedAt }) => now - updatedAt >= types.deadAfterMs)
     for (const row of overdue.slice(0, limit - dead.length)) {
-      deadLetter(row, unknownTypeFailure(type), { now, retentionMs: deadRetentionIn(request, name) })
+      const retentionMs = owners.raise(row, 'dead', deadRetentionIn(request, name))
+      deadLetter(row, unknownTypeFailure(type), { now, retentionMs })
       onFinished(row)
       dead.push(row.definition.id)
     }

@@ -1,4 +1,5 @@
 /** Stores the pages of one move. Each queue and stream partition is closed before its first write. */
+
 import { batchesOf, groupBy } from '../../../core/values/chunks.ts'
 import { Key, ScheduleCheck } from '../../../lua/key-map/keys.ts'
 import { Score } from '../../../lua/key-map/records.ts'
@@ -12,6 +13,7 @@ import type { Closure } from './closure.ts'
 import { ImportedQueue } from './imported-queue.ts'
 import { importKey, importLimit } from './limits.ts'
 import { importDeduplication, importDependencies } from './relations.ts'
+import { importOwners } from './retention-owners.ts'
 import { Slot } from './slot.ts'
 import { importEvent, importStream } from './streams.ts'
 
@@ -25,7 +27,8 @@ const each =
 export class Importer {
   private readonly shared: Slot
   private readonly queues = new Map<string, ImportedQueue>()
-  private readonly partitions = new Map<string, Slot>()
+  /** Slots whose writes must not add a queue to the registry: stream partitions, and queues that may have no jobs. */
+  private readonly unlisted = new Map<string, Slot>()
   private readonly unclosed: string[] = []
   private readonly unsaved = new Set<Slot>()
   private feed: MovedStream['feed'] = 'off'
@@ -42,6 +45,7 @@ export class Importer {
     limit: each((limit) => importLimit(this.shared, limit)),
     queue: each((settings) => this.queue(settings.queue).configure(settings)),
     key: each((key) => importKey(this.queue(key.queue), key, this.queue(key.queue).settings)),
+    retention: each((record) => importOwners(this.shared, this.open(this.unlisted, record.queue, Slot), record)),
     job: async (jobs) => {
       await this.endPage()
       for (const job of jobs) this.queue(job.queue).addJob(job, this.now)
@@ -95,7 +99,7 @@ export class Importer {
   }
 
   private partition(stream: string, partition: number): Slot {
-    return this.open(this.partitions, partitionQueueName(stream, partition), Slot)
+    return this.open(this.unlisted, partitionQueueName(stream, partition), Slot)
   }
 
   private open<T extends Slot>(

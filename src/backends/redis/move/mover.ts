@@ -1,4 +1,5 @@
 /** The Redis side of `holdfast move`. */
+
 import { delay } from '../../../core/clock.ts'
 import { batchesOf } from '../../../core/values/chunks.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
@@ -13,6 +14,7 @@ import { Importer } from './importer.ts'
 import { exportKeptKeys } from './kept-keys.ts'
 import { exportKeys, exportLimits, exportQueue } from './limits.ts'
 import { exportDeduplication, exportDependencies, hasRemovedParentToReport } from './relations.ts'
+import { exportOwners } from './retention-owners.ts'
 import { Slot } from './slot.ts'
 import { exportStreams } from './streams.ts'
 
@@ -70,6 +72,7 @@ export class RedisMover implements Mover {
       limit: () => [exportLimits(this.shared)],
       queue: () => queues.map(exportQueue),
       key: () => queues.map(exportKeys),
+      retention: () => [exportOwners(this.shared)],
       job: () => [...queues.map(exportKeptKeys), exportJobs(queues, isClosed)],
       dependency: () => queues.map(exportDependencies),
       deduplication: () => queues.map(exportDeduplication),

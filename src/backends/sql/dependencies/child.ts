@@ -17,6 +17,7 @@ import {
 } from '../../protocol/index.ts'
 import { FINISH_DEFAULTS, type JobFinish } from '../jobs/finish.ts'
 import { writeObject } from '../jobs/row.ts'
+import { withOwnerAges } from '../maintenance/retention-owners.ts'
 import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
 import { resultsUnlessLocked } from '../skip-locked.ts'
 import { finishJobs } from './parent.ts'
@@ -73,7 +74,11 @@ function* notifyAll(
   yield* change('child_set', stillWaiting)
   const releases = childrenWith('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs }))
   yield* change('child_release', releases)
-  const { finishedParents } = yield* finishJobs(waitingChildren.flatMap(({ finish: jobFinish }) => jobFinish ?? []))
+  const finishes = yield* withOwnerAges(
+    waitingChildren.flatMap(({ finish: jobFinish }) => jobFinish ?? []),
+    ({ to }) => (to === 'dlq' ? 'dead' : 'cancelled'),
+  )
+  const { finishedParents } = yield* finishJobs(finishes)
   return { outcomes, ...finishedParentsField(finishedParents) }
 }
 

@@ -1,10 +1,12 @@
 /** Cancels and promotes jobs on behalf of a client or operator. */
+
 import { HoldfastError } from '../../../core/errors.ts'
 import { type Failure, isTerminal, type JobId } from '../../../core/job.ts'
 import type { CancelOutcome, FinishedParent, PromoteOutcome, Reply, Request } from '../../protocol/index.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { finishJobs } from '../dependencies/parent.ts'
-import { atomically, byId, type Plan, read, write, writtenItems } from '../plan.ts'
+import { withOwnerAges } from '../maintenance/retention-owners.ts'
+import { atomically, byId, defer, type Plan, read, write, writtenItems } from '../plan.ts'
 import { type LockedRow, wake } from '../steps/checkpoints.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
@@ -15,9 +17,10 @@ export const CONFLICT_RETRIES_MAX = 10
 export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
   const outcomes = new Map<JobId, CancelOutcome>()
   const parents: FinishedParent[] = []
+  const deletedIds = new Set<JobId>()
   let pendingIds: readonly JobId[] = [...new Set(ids)]
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
-    for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, retentionMs, dead, parents }))
+    for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, retentionMs, dead, parents, deletedIds }))
       outcomes.set(id, outcome)
     pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
@@ -27,7 +30,7 @@ export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>
     outcomes: ids.map((id) => {
       const outcome = outcomes.get(id) ?? 'not_found'
       // A duplicate id gets the outcome that a second call would get.
-      if (outcome === 'cancelled' && reportedIds.has(id)) return retentionMs === 0 ? 'not_found' : 'already_terminal'
+      if (outcome === 'cancelled' && reportedIds.has(id)) return deletedIds.has(id) ? 'not_found' : 'already_terminal'
       reportedIds.add(id)
       return outcome
     }),
@@ -48,27 +51,35 @@ interface CancelOptions {
   readonly dead: Failure | undefined
   /** Collects the parents that finish during this call. */
   readonly parents: FinishedParent[]
+  /** Collects the jobs that are not retained. */
+  readonly deletedIds: Set<JobId>
 }
 
 /** Returns outcomes only for the jobs that did not change between the read and the write. */
 function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<ReadonlyMap<JobId, CancelOutcome>> {
   const outcomes = new Map<JobId, CancelOutcome>()
-  const jobRows = yield* read<FoundRow>('job_find', byId(ids))
-  const rows = new Map(jobRows.map((row) => [row.id, row]))
+  const targets = ids.map((id) => ({ id, retentionMs: options.retentionMs }))
+  // Both reads share one round trip.
+  const jobRows = yield* defer(read<FoundRow>('job_find', byId(ids)))
+  const ages = yield* defer(withOwnerAges(targets, () => (options.dead === undefined ? 'cancelCall' : 'dead')))
+  const rows = new Map((yield* jobRows).map((row) => [row.id, row]))
   const runningIds: JobId[] = []
   const finishes: JobFinish[] = []
-  for (const id of ids) {
+  for (const { id, retentionMs } of yield* ages) {
     const row = rows.get(id)
     if (row === undefined) outcomes.set(id, 'not_found')
     else if (isTerminal(readState(row.state, id))) outcomes.set(id, 'already_terminal')
     else if (row.state === 'running' && !options.force) runningIds.push(id)
-    else finishes.push(cancellationFinish(row, options))
+    else finishes.push(cancellationFinish(row, { ...options, retentionMs }))
   }
   const requested = yield* write('cancel_request', byId(runningIds))
   for (const id of writtenItems(runningIds, requested)) outcomes.set(id, 'requested')
   const finished = yield* finishJobs(finishes)
   options.parents.push(...finished.finishedParents)
-  for (const { id } of writtenItems(finishes, finished)) outcomes.set(id, 'cancelled')
+  for (const { id, retentionMs } of writtenItems(finishes, finished)) {
+    outcomes.set(id, 'cancelled')
+    if (retentionMs === 0) options.deletedIds.add(id)
+  }
   return outcomes
 }
 

@@ -5,6 +5,7 @@ import type { DeadRetention } from '../../protocol/index.ts'
 import { DEADLINE_FAILURE } from '../../rules.ts'
 import { deadRetentionIn, queueOf } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
+import { withOwnerAges } from '../maintenance/retention-owners.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { idOf, skipLocked } from '../skip-locked.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
@@ -58,6 +59,6 @@ function* finishExpired(scan: ExpiryScan, ids: ReadonlySet<JobId>): Plan<readonl
       dlqCode: DEADLINE_FAILURE.code,
     }),
   )
-  const { written } = yield* finishJobs(finishes)
+  const { written } = yield* finishJobs(yield* withOwnerAges(finishes, () => 'dead'))
   return rows.filter((_, index) => written[index] === true).map(({ id }) => id)
 }

@@ -15,6 +15,7 @@ import { queueOf } from '../../shared/retention.ts'
 import { finishedParentsField } from '../dependencies/child.ts'
 import { areDependenciesDue } from '../dependencies/dependencies.ts'
 import { dueNamedLimits } from '../limits/named-limits.ts'
+import { withOwnerAges } from '../maintenance/retention-owners.ts'
 import { atomically, change, defer, type Plan, read, unwrittenItems, write } from '../plan.ts'
 import { idOf, resultsUnlessLocked } from '../skip-locked.ts'
 import { type AppliedAcks, applyAcks } from './ack.ts'
@@ -67,7 +68,8 @@ export function* reap({ decisions, limit, skipLocked }: Request<'lease.reap'>): 
 }
 
 function* applyDecisions(decisions: readonly ReapDecision[]): Plan<AppliedAcks> {
-  const applied = yield* applyAcks(decisions, { ifExpired: true })
+  const acks = yield* withOwnerAges(decisions, ({ kind }) => (kind === 'dead' ? 'dead' : 'cancelled'))
+  const applied = yield* applyAcks(acks, { ifExpired: true })
   const { ackResults } = applied
   const tokens = decisions
     .filter((_, index) => ackResults[index] === 'applied' || ackResults[index] === 'cancelled')

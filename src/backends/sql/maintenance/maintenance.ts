@@ -26,6 +26,7 @@ import { queueAndType, skipLocked, unlessLocked } from '../skip-locked.ts'
 import { pruneFeed } from '../streams/group.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
 import type { Trim } from './finished-jobs.ts'
+import { withOwnerAges } from './retention-owners.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
 export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence: Fence): Plan<Reply<'store.maintain'>> {
@@ -187,6 +188,7 @@ function* deadLetterType(
     failureIfNone,
     dlqCode: failureIfNone.code,
   } as const
-  const { written } = yield* finishJobs(rows.map((row) => ({ ...FINISH_DEFAULTS, ...finishFields, ...row })))
+  const finishes = rows.map((row) => ({ ...FINISH_DEFAULTS, ...finishFields, ...row }))
+  const { written } = yield* finishJobs(yield* withOwnerAges(finishes, () => 'dead'))
   return rows.filter((_, index) => written[index] === true).map(({ id }) => id)
 }

@@ -2,6 +2,7 @@
  * The `Mover` of both SQL backends. It reads and writes whole rows with SQL that both dialects accept, so it needs no
  * named statements, and a process that never moves a store does not load it.
  */
+
 import { batchesOf } from '../../../core/values/chunks.ts'
 import { MOVE_PAGE, type Mover } from '../../mover.ts'
 import type { ExportedKind, MoveKind, MoveRecords } from '../../protocol/index.ts'
@@ -18,6 +19,7 @@ import {
   exportDependencies,
   importDependencies,
 } from './relations.ts'
+import { exportOwners, importOwners } from './retention-owners.ts'
 import { exportStreams, importEvents, importStreams } from './streams.ts'
 import { type MoveAccess, type Reader, readMark, scan, type TableName, type Writer } from './tables.ts'
 
@@ -63,6 +65,7 @@ const EXPORTS: { readonly [Kind in ExportedKind]: (db: Reader) => AsyncIterable<
   limit: exportLimits,
   queue: exportQueues,
   key: exportKeys,
+  retention: exportOwners,
   job: exportJobs,
   dependency: exportDependencies,
   deduplication: exportDeduplications,
@@ -80,6 +83,7 @@ const IMPORTS: { readonly [Kind in MoveKind]: Import<MoveRecords[Kind]> } = {
   limit: importLimits,
   queue: importQueues,
   key: importKeys,
+  retention: importOwners,
   job: importJobs,
   chunk: importChunks,
   dependency: importDependencies,

@@ -8,11 +8,12 @@ interface TableRole {
   /**
    * - `moved`: records carry its data, and a closed namespace rejects writes to it.
    * - `attached`: its rows move with a row of a moved table, and change only together with that row.
+   * - `unguarded`: records carry its data, but workers can write to it in a closed namespace.
    * - `derived`: the import builds it from the jobs.
    * - `flushed`: it is empty before the copy starts.
    * - `transient`: the target starts without its rows.
    */
-  readonly fate: 'moved' | 'attached' | 'derived' | 'flushed' | 'transient'
+  readonly fate: 'moved' | 'attached' | 'unguarded' | 'derived' | 'flushed' | 'transient'
   /** The row through which a row belongs to its namespace. Absent if both dialects have `namespace_id`. */
   readonly owner?: 'job' | 'stream' | 'partition'
   readonly only?: Dialect
@@ -33,6 +34,7 @@ const TABLES = {
   key_state: { fate: 'moved' },
   limit_waiter: { fate: 'attached' },
   named_limit: { fate: 'moved' },
+  retention_owner: { fate: 'unguarded' },
   topic: { fate: 'moved' },
   child: { fate: 'moved' },
   dependency: { fate: 'moved' },

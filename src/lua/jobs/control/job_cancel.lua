@@ -18,6 +18,7 @@ local free_keys = require('deduplication/free_keys')
 local finish = require('jobs/ack/finish')
 local add_waiting = require('jobs/waiting/add_waiting')
 local remove_waiting = require('jobs/waiting/remove_waiting')
+local owner_retention = require('maintenance/owner_retention')
 
 local dead_letter_code = string.match(force, '^1=(.+)$')
 local is_forced = force == Flag.ON or dead_letter_code ~= nil
@@ -46,12 +47,13 @@ local function cancel_job(queue, id)
   -- A worker that still runs the job must not be able to ack it.
   -- @guard redis-force-cancel-clears-token
   run.token = job_record.revoked_token(run.token)
+  local age_ms = owner_retention.raise(id, dead_letter_code and 'dead' or 'cancel_call', retention_ms)
   if dead_letter_code then
     redis.call('HSET', Key.failures, id, failure)
-    local final = { set = Key.dlq, state = RunState.DEAD, retention_ms = retention_ms, code = dead_letter_code }
+    local final = { set = Key.dlq, state = RunState.DEAD, retention_ms = age_ms, code = dead_letter_code }
     finish.finish_job(queue, id, run, final)
   else
-    local final = { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = retention_ms, code = '' }
+    local final = { set = Key.cancelled, state = RunState.CANCELLED, retention_ms = age_ms, code = '' }
     finish.finish_job(queue, id, run, final)
   end
   return CancelCode.CANCELLED

@@ -32,6 +32,7 @@ local free_keys = require('deduplication/free_keys')
 local ack_other = require('jobs/ack/ack_other')
 local finish = require('jobs/ack/finish')
 local add_waiting = require('jobs/waiting/add_waiting')
+local owner_retention = require('maintenance/owner_retention')
 
 local CORRUPT_LEASE_EXTENSION_MS = 3600 * 1000 -- 1 hour
 
@@ -90,6 +91,8 @@ permissions.check(Key.meta, permissions.MOVE_COMMANDS)
 local ack_codes = {}
 for index, ack in ipairs(decisions) do
   ack.is_reaped = true -- the ack then applies only if the lease is still expired
+  local finish_kind = ack.kind == 'dead' and 'dead' or 'cancelled'
+  ack.retention_ms = owner_retention.raise(ack.id, finish_kind, ack.retention_ms)
   ack_codes[index] = ack_other.apply(queue, ack)
 end
 local expired = find_expired_and_repair(queue)

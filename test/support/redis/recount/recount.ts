@@ -43,6 +43,7 @@ const META_FIELDS = [
   'orphans',
   'waited',
   'unknown',
+  'retention',
   'limits',
   'starts',
   'parked_after',
@@ -108,7 +109,7 @@ export function recount(stored: Dump, namespace: string): readonly string[] {
     if (name.startsWith(`hf:{${namespace}}:`)) {
       if (column.type === 'zset' && name === `hf:{${namespace}}:lanes`) registry = column.scores
       else if (
-        !/:(keyspace(:lock|:provisional)?|wake:[^:]*|nudge:[^:]*|workers|beats|members|member_changes|member_expiry|named_limit(s|:.*)|task_locks|task_lock_expiry|clock|shortened_history|refused_bytes|series_names|series:\d+:\d+|topics|linked|effect_queues|streams|schedule[a-z_]*)$/.test(
+        !/:(keyspace(:lock|:provisional)?|wake:[^:]*|nudge:[^:]*|workers|beats|members|member_changes|member_expiry|named_limit(s|:.*)|retention:meta|task_locks|task_lock_expiry|clock|shortened_history|refused_bytes|series_names|series:\d+:\d+|topics|linked|effect_queues|streams|schedule[a-z_]*)$/.test(
           name,
         )
       )
@@ -122,7 +123,10 @@ export function recount(stored: Dump, namespace: string): readonly string[] {
   }
   faults.push(...workerFaults(dump, namespace), ...scheduleFaults(dump, namespace), ...streamFaults(dump, namespace))
   for (const [name, columns] of queues) {
-    if (!registry.has(name)) faults.push(`${name}: not in the registry of queues`)
+    // A worker records its retention even for a queue that has no jobs.
+    const meta = columns.get('meta')
+    const hasOnlyRetention = columns.size === 1 && meta?.type === 'hash' && meta.fields.has('retention')
+    if (!registry.has(name) && !hasOnlyRetention) faults.push(`${name}: not in the registry of queues`)
     new QueueCount(columns, (what) => faults.push(`${name}: ${what}`)).check()
     faults.push(...keyFaults(columns).map((fault) => `${name}: ${fault}`))
     faults.push(...dependencyFaults(columns).map((fault) => `${name}: ${fault}`))

@@ -1,0 +1,49 @@
+-- The ages that workers have recorded for their job types (see protocol/retention-messages.ts).
+
+-- name: retention_owner_set
+-- Stores a record for `keep_ms`. An equal record that is younger than `refresh_ms` is neither written nor locked, so
+-- that the workers of a large fleet do not wait for each other.
+--! args: keep_ms bigint, refresh_ms bigint
+--! rows: queue text, type text, cancelled_ms bigint, is_cancelled_set integer, dead_ms bigint
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+INSERT INTO holdfast.retention_owner (namespace_id, queue, type, cancelled_ms, is_cancelled_set, dead_ms, expires_at)
+SELECT :ns, queue, type, cancelled_ms, is_cancelled_set = 1, dead_ms, clock.now + :keep_ms
+FROM clock, unnest(:rows) AS input (queue, type, cancelled_ms, is_cancelled_set, dead_ms)
+WHERE (
+  SELECT (stored.cancelled_ms, stored.is_cancelled_set::integer, stored.dead_ms)
+      IS NOT DISTINCT FROM (input.cancelled_ms, input.is_cancelled_set, input.dead_ms)
+    AND abs(clock.now + :keep_ms - stored.expires_at) < :refresh_ms
+  FROM holdfast.retention_owner AS stored
+  WHERE stored.namespace_id = :ns AND stored.queue = input.queue AND stored.type = input.type
+) IS NOT TRUE
+-- A fixed order prevents deadlocks between concurrent calls.
+ORDER BY queue, type
+ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
+  cancelled_ms = excluded.cancelled_ms,
+  is_cancelled_set = excluded.is_cancelled_set,
+  dead_ms = excluded.dead_ms,
+  expires_at = excluded.expires_at
+
+-- name: retention_owner_prune
+-- Deletes the expired records.
+DELETE FROM holdfast.retention_owner
+WHERE ctid = ANY (ARRAY(
+  SELECT ctid
+  FROM holdfast.retention_owner
+  WHERE namespace_id = :ns AND expires_at <= (SELECT @now_ms)
+  FOR UPDATE SKIP LOCKED
+))
+
+-- name: retention_owner_find
+-- Returns the record for an unfinished job's queue and type.
+--! rows: id text
+SELECT job.id, owner.*
+FROM :input_rows
+JOIN holdfast.job AS job ON @job_by_id(input)
+CROSS JOIN LATERAL (
+  SELECT cancelled_ms, is_cancelled_set::integer, dead_ms
+  FROM holdfast.retention_owner
+  WHERE namespace_id = :ns AND queue = job.queue AND type = job.type AND expires_at > (SELECT @now_ms)
+  -- The limit forces one index lookup per job.
+  LIMIT 1
+) AS owner

@@ -1,0 +1,11 @@
+-- The ages that workers have recorded for their job types (see protocol/retention-messages.ts). NULL means forever.
+CREATE TABLE holdfast_retention_owner (
+  namespace_id INTEGER NOT NULL,
+  queue TEXT NOT NULL,
+  type TEXT NOT NULL,
+  cancelled_ms INTEGER,
+  is_cancelled_set INTEGER NOT NULL,
+  dead_ms INTEGER,
+  expires_at INTEGER NOT NULL,
+  PRIMARY KEY (namespace_id, queue, type)
+) STRICT, WITHOUT ROWID;
