@@ -165,7 +165,7 @@ const CASES = {
   'queue_maintain: retention': async (n) => {
     const leased = await enqueueAndClaim(n)
     await run(...ackAndClaim(-1, [0, 1, 0], retainedAckArguments(leased, -1)))
-    return ['queue_maintain', [n]]
+    return ['queue_maintain', [n, Number.MAX_SAFE_INTEGER]]
   },
   'queue_maintain: due jobs': async (n) => {
     const ids = await enqueue(n, `0 ${Date.now() + HOUR}   `)
@@ -174,7 +174,7 @@ const CASES = {
       keys.key('scheduled'),
       ...due.filter((member) => ids.includes(member.slice(member.indexOf(':') + 1))).flatMap((member) => [1, member]),
     )
-    return ['queue_maintain', [1]]
+    return ['queue_maintain', [1, Number.MAX_SAFE_INTEGER]]
   },
   queue_expire_deadlines: async (n) => {
     await enqueue(n, `0   ${Date.now() - 1000} `)

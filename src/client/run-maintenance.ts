@@ -33,11 +33,29 @@ export class RunMaintenance {
 
   constructor(private readonly context: StoreOperationsContext & Pick<Engine, 'timers'>) {}
 
+  /** Call this before the run's worker starts, because its maintenance spares the jobs that finish from now on. */
+  forNewRun(): (
+    run: { readonly published: Publisher },
+    idle: Promise<boolean>,
+    signal?: AbortSignal,
+  ) => Promise<boolean> {
+    const { clock } = this.context
+    const [monotonic, wall] = [clock.monotonic(), clock.now()]
+    // The monotonic clock may stop, and the wall clock may be set back.
+    const sparedMs = (): number => Math.max(clock.monotonic() - monotonic, clock.now() - wall)
+    return ({ published }, idle, signal) => this.#accompany(published, sparedMs, idle, signal)
+  }
+
   /**
    * Resolves like `idle`, or with false if `signal` is aborted first. A failed maintenance is only logged, because the
    * next run continues the work.
    */
-  async accompany(published: Publisher, idle: Promise<boolean>, signal?: AbortSignal): Promise<boolean> {
+  async #accompany(
+    published: Publisher,
+    sparedMs: () => number,
+    idle: Promise<boolean>,
+    signal?: AbortSignal,
+  ): Promise<boolean> {
     const { clock, timers, warn } = this.context
     const onError = ({ code }: HoldfastError): void => {
       if (code !== 'CLOSED') warn({ code }, 'could not apply retention; the next run will try again')
@@ -46,7 +64,8 @@ export class RunMaintenance {
     let endsAt = Number.POSITIVE_INFINITY
     let work: Promise<void> | undefined
     const start = (): Promise<void> => {
-      work ??= this.#maintain(published.queues, () => isActive() && clock.monotonic() < endsAt).catch(onError)
+      const hasTime = (): boolean => isActive() && clock.monotonic() < endsAt
+      work ??= this.#maintain(published.queues, sparedMs, hasTime).catch(onError)
       return work
     }
     const sweep = (): Promise<void> => sweepBriefly(this.context, published, isActive).catch(onError)
@@ -74,7 +93,7 @@ export class RunMaintenance {
     return isIdle === true
   }
 
-  async #maintain(queues: readonly string[], hasTime: () => boolean): Promise<void> {
+  async #maintain(queues: readonly string[], sparedMs: () => number, hasTime: () => boolean): Promise<void> {
     const now = this.context.clock.now()
     for (const [queue, at] of this.#checkedAt)
       if (Math.abs(now - at) >= DEFAULTS.maintainMs) this.#checkedAt.delete(queue)
@@ -84,7 +103,7 @@ export class RunMaintenance {
     try {
       const isOverdue = await this.#isOverdue(unchecked, hasTime)
       // Other services may also have only short runs, so a type without a live worker is not unknown.
-      const context = { ...this.context, unknownTypeMs: null, fireSchedules: async () => 0 }
+      const context = { ...this.context, sparedMs, unknownTypeMs: null, fireSchedules: async () => 0 }
       for (const counts of isOverdue ? await this.#countSteps() : [])
         if (hasTime()) await maintainJobs(context, counts, hasTime)
       isDone = hasTime()

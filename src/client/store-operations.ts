@@ -218,9 +218,14 @@ async function maintain(context: StoreOperationsContext): Promise<Maintained> {
   return maintained
 }
 
+interface MaintainContext extends StoreOperationsContext {
+  /** Returns for how long the caller has been running jobs whose results it may still read. Retention spares those. */
+  readonly sparedMs?: () => number
+}
+
 /** The part of maintenance that can stop when `hasTime` returns false. `expire` runs before jobs are deleted. */
 export async function maintainJobs(
-  context: StoreOperationsContext,
+  context: MaintainContext,
   counts: RetentionCounts | undefined,
   hasTime: () => boolean,
   expire?: () => Promise<void>,
@@ -235,7 +240,10 @@ export async function maintainJobs(
     },
     deadLettered: (ids) => ids.forEach(onFinished),
   }
-  await repairClock(context, await context.backend.ask('clock.mark', { repaired: null }))
+  const mark = await context.backend.ask('clock.mark', { repaired: null })
+  // The duration is read after the store's time, so a slow reply can only spare more jobs.
+  const spared = context.sparedMs && { pruneUntil: mark.nowMs - Math.ceil(context.sparedMs()) - 1 }
+  await repairClock(context, mark)
   const reaped = await reapExpired({
     ...context,
     leaseMs: DEFAULTS.leaseMs,
@@ -247,6 +255,7 @@ export async function maintainJobs(
   const hookTasks: Promise<void>[] = []
   const maintenance = {
     ...context,
+    ...spared,
     onUnknown: (ids: readonly JobId[]) => unattended.deadLettered(ids, UNKNOWN_TYPE),
     onOverdue: (ids: readonly JobId[]) => {
       hookTasks.push(lateHooks.afterDeadline(ids))

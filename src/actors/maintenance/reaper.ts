@@ -12,6 +12,7 @@ import type {
   ExpiredLease,
   QueueType,
   ReapDecision,
+  Request,
   RetentionCounts,
   StoredWorker,
   TypeReport,
@@ -295,7 +296,11 @@ export interface MaintainResult {
   readonly unknown: number
 }
 
-type MaintainOptions = Pick<ReaperOptions, 'backend' | 'sharedRetention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'>
+type MaintainOptions = Pick<
+  ReaperOptions,
+  'backend' | 'sharedRetention' | 'unknownTypeMs' | 'onUnknown' | 'onOverdue'
+> &
+  Pick<Request<'store.maintain'>, 'pruneUntil'>
 
 /** Runs maintenance in bounded batches until nothing is due. Also checks for job types that no live worker handles. */
 export async function maintainStore(
@@ -303,12 +308,13 @@ export async function maintainStore(
   retentionCounts: RetentionCounts | undefined,
   hasTime = (): boolean => true,
 ): Promise<MaintainResult> {
-  const { backend, sharedRetention, unknownTypeMs, onUnknown, onOverdue } = options
+  const { backend, sharedRetention, unknownTypeMs, onUnknown, onOverdue, pruneUntil } = options
   let total: MaintainResult = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, unknown: 0 }
   const request = {
     limit: MAINTAIN_BATCH_SIZE,
     ...deadRetentionOf(await sharedRetention.ages()),
     ...(retentionCounts && { retentionCounts }),
+    ...(pruneUntil !== undefined && { pruneUntil }),
   }
   let typeReport: TypeReport | undefined
   for (let isContinuation = false; ; isContinuation = true) {

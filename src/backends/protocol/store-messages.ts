@@ -360,6 +360,8 @@ export interface StoreProtocol {
     request: DeadRetention & {
       readonly limit: number
       readonly retentionCounts?: RetentionCounts
+      /** Retention spares the jobs and outputs that expire after this time, and a count spares those that finish after it. */
+      readonly pruneUntil?: number
       readonly types?: TypeReport
       /** This call directly continues the previous one, so the store can reuse the excess counts that it found then. */
       readonly isContinuation?: boolean

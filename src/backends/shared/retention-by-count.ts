@@ -97,11 +97,12 @@ export class RetentionByCount<Call, Result> {
     this.#progress = new Map()
   }
 
-  /** Deletes up to `limit` surplus jobs of a queue. */
+  /** Deletes up to `limit` surplus jobs of a queue, but none that has finished after `until`. */
   *run(
     queue: string,
     counts: QueueCounts | null,
     limit: number,
+    until = Infinity,
   ): Generator<Call, { readonly removed: number; readonly more: boolean }, Result> {
     const saved = this.#progress
     let removed = 0
@@ -118,7 +119,12 @@ export class RetentionByCount<Call, Result> {
       for (let reads = 0; progress !== null && reads < READS_PER_CALL && removed < limit; reads += 1) {
         if (progress instanceof SurplusScan) progress = yield* this.#advance(rule, progress)
         else {
-          const batch: Removed = yield* this.jobs.remove(rule, progress, limit - removed, counts?.types)
+          const batch: Removed = yield* this.jobs.remove(
+            rule,
+            endingAt(progress, until),
+            limit - removed,
+            counts?.types,
+          )
           removed += batch.removed
           progress = batch.after === null ? null : { ...progress, after: batch.after }
         }
@@ -139,3 +145,6 @@ export class RetentionByCount<Call, Result> {
 
 const startScan = ({ count }: CountRule, boundary: number | null): SurplusScan | null =>
   boundary === null ? null : new SurplusScan(boundary, count)
+
+const endingAt = (surplus: Surplus, at: number): Surplus =>
+  surplus.cutoff.at <= at ? surplus : { ...surplus, cutoff: { at, seq: surplus.last } }

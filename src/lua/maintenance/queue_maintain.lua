@@ -3,7 +3,8 @@
 --
 --! keys: JOB_KEYS throttles
 --! args:
---!   limit  the most jobs and outputs to remove
+--!   limit        the most jobs and outputs to remove
+--!   prune_until  jobs and outputs that expire after this time remain
 --! returns:
 --!   counts               three values: jobs removed, outputs removed and delayed jobs made runnable
 --!   has_more             1 if more work is due
@@ -30,14 +31,14 @@ local THROTTLES_MAX = 500
 local BLOCKED_PAGE_SIZE = 100
 
 -- Reads a sorted set whose scores are expiry times.
-local function read_expired(set, max_count)
+local function read_expired(set, max_count, latest)
   if max_count <= 0 then return {} end
-  return redis.call('ZRANGEBYSCORE', set, '-inf', clock.now, 'LIMIT', 0, max_count)
+  return redis.call('ZRANGEBYSCORE', set, '-inf', latest or clock.now, 'LIMIT', 0, max_count)
 end
 
 -- Returns the expired jobs in `set` whose data may be deleted, and the number of expired jobs that it has read.
 local function pin_or_select_expired(set, max_count)
-  local ids = read_expired(set, max_count)
+  local ids = read_expired(set, max_count, math.min(clock.now, prune_until))
   if not Variant.DEPENDENCIES then return ids, #ids end
   -- A parent (a job that others depend on) is pinned instead: it is deleted when its children have finished.
   local childless_ids = {}

@@ -38,7 +38,7 @@ const list = (reply: ScriptReply | undefined): readonly ScriptReply[] => reply a
 const ackResult = (reply: ScriptReply): ScriptReply | undefined => list(reply)[0]
 const claimed = async (limit = 10): Promise<readonly ScriptReply[]> => list(list(await queue.ackAndClaim({}, limit))[4])
 const afterMaintenance = async (): Promise<readonly ScriptReply[]> => {
-  await queue.run('queue_maintain', [10])
+  await queue.run('queue_maintain', [10, Number.MAX_SAFE_INTEGER])
   // Maintenance must have promoted the jobs, so that the claim does not do it.
   const looked = list(await queue.run('queue_stats', []))
   return looked[3] === 0 && looked[4] === 0 ? claimed() : []
@@ -148,7 +148,7 @@ describe('exact times', () => {
     expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual([])
     at(1000)
     expect(await flags(5)).toBe('dm')
-    expect(list(await queue.run('queue_maintain', [10]))[4]).toBe(1)
+    expect(list(await queue.run('queue_maintain', [10, Number.MAX_SAFE_INTEGER]))[4]).toBe(1)
     expect(await queue.run('queue_expire_deadlines', [10, '', '{}'])).toEqual(['limited'])
   })
 
@@ -160,7 +160,7 @@ describe('exact times', () => {
     })
     const maintenance = async (ms: number) => {
       at(ms)
-      return list(await queue.run('queue_maintain', [10])).slice(0, 2)
+      return list(await queue.run('queue_maintain', [10, Number.MAX_SAFE_INTEGER])).slice(0, 2)
     }
     expect(await maintenance(999)).toEqual([0, 0])
     expect(await maintenance(1000)).toEqual([0, 1])
@@ -215,7 +215,7 @@ describe('claim order', () => {
     tokens = await queue.claim(1)
     await queue.ackAndClaim({ others: [other('retry', 'retry', of('retry'), { extra: 1000 })] })
     at(1000)
-    await queue.run('queue_maintain', [10])
+    await queue.run('queue_maintain', [10, Number.MAX_SAFE_INTEGER])
     expect(await queue.run('job_cancel', [0, '0', '{}', 'retry'])).toBe('c')
     expect(await queue.redis.exists(queue.key('ready'))).toBe(0)
   })

@@ -388,7 +388,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     owner_record: [60_000, '5 1  t'],
     queue_forget: [QUEUE, 0],
     queue_front: [16, 'a', 't'],
-    queue_maintain: [100],
+    queue_maintain: [100, Number.MAX_SAFE_INTEGER],
     queue_memory: [],
     queue_newest: ['falckd', 'newest', Date.now()],
     queue_policy: [1, 2, '10 1000 10', '', '3 1000', '[null,null]', 1000, '', 1, '5 1000 5'],

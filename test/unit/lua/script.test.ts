@@ -251,19 +251,19 @@ describe('operator scripts', () => {
   })
 
   test('queue_maintain removes expired outputs and jobs, and promotes due jobs', async () => {
-    expect(await queue.run('queue_maintain', [100])).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0])
+    expect(await queue.run('queue_maintain', [100, Number.MAX_SAFE_INTEGER])).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0])
     clock.set(120_000)
-    expect(await queue.run('queue_maintain', [100])).toEqual([0, 1, 2, 0, 1, 0, 0, 0, 0])
+    expect(await queue.run('queue_maintain', [100, Number.MAX_SAFE_INTEGER])).toEqual([0, 1, 2, 0, 1, 0, 0, 0, 0])
     expect(await queue.redis.hexists(queue.key('outputs'), 'c1')).toBe(0)
     clock.set(2 * HOUR)
-    expect(await queue.run('queue_maintain', [1])).toEqual([1, 0, 0, 1, 1, 0, 0, 0, 0])
+    expect(await queue.run('queue_maintain', [1, Number.MAX_SAFE_INTEGER])).toEqual([1, 0, 0, 1, 1, 0, 0, 0, 0])
     expect(await queue.redis.hexists(queue.key('defs'), 'c1')).toBe(0)
-    expect(await queue.run('queue_maintain', [1])).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0])
+    expect(await queue.run('queue_maintain', [1, Number.MAX_SAFE_INTEGER])).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 0])
   })
 
   test('queue_maintain drops a malformed member, and counts it as an orphan', async () => {
     await queue.redis.zadd(queue.key('scheduled'), '1', 'junk')
-    expect(list(await queue.run('queue_maintain', [100]))[2]).toBe(1)
+    expect(list(await queue.run('queue_maintain', [100, Number.MAX_SAFE_INTEGER]))[2]).toBe(1)
     expect(list(await queue.run('queue_stats', []))[1]).toBe(1)
     expect(await queue.redis.zscore(queue.key('scheduled'), 'junk')).toBeNull()
   })

@@ -169,7 +169,7 @@ describe('batches', () => {
     const kept = ids.slice(half).flatMap((id) => [id, tokens.get(id) ?? '', 1, 'j1'])
     const acked = await queue.ackAndClaim({ unretained: pairs.slice(0, size), kept: [0, '', half, ...kept] })
     expect(list(acked)[0]).toBe('a'.repeat(size))
-    expect(list(await queue.run('queue_maintain', [size]))[0]).toBe(half)
+    expect(list(await queue.run('queue_maintain', [size, Number.MAX_SAFE_INTEGER]))[0]).toBe(half)
     expect(await queue.redis.keys('hf:{lua:default}:*')).toEqual([queue.key('meta')])
   })
 })

@@ -48,19 +48,20 @@ export const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
 
 function prune(
   { jobs, expiring, dependencies: { parents }, forget, holdsSequence }: StoreAccess,
-  { limit, retentionCounts }: Request<'store.maintain'>,
+  { limit, retentionCounts, pruneUntil = Infinity }: Request<'store.maintain'>,
   now: number,
 ) {
   let pruned = 0
   let outputsDropped = 0
+  const until = Math.min(now, pruneUntil)
   for (const row of expiring) {
     if (pruned + outputsDropped >= limit) break
-    const isExpired = isPast(row.run.keepUntil, now)
-    if ((isExpired || isPast(row.run.outputUntil, now)) && parents.isPinned(row.definition.id, now)) continue
+    const isExpired = isPast(row.run.keepUntil, until)
+    if ((isExpired || isPast(row.run.outputUntil, until)) && parents.isPinned(row.definition.id, now)) continue
     if (isExpired) {
       forget(row)
       pruned += 1
-    } else if (isPast(row.run.outputUntil, now)) {
+    } else if (isPast(row.run.outputUntil, until)) {
       row.run.output = null
       row.run.outputUntil = null
       if (row.run.keepUntil === null) expiring.delete(row)
@@ -69,6 +70,7 @@ function prune(
   }
   for (const row of retentionCounts === undefined ? [] : findExcessJobs(jobs.values(), retentionCounts, now)) {
     if (pruned + outputsDropped >= limit) break
+    if (finishOrder(row.updatedAt, now) > pruneUntil) continue
     if (holdsSequence(row) || parents.isPinned(row.definition.id, now)) continue
     forget(row)
     pruned += 1

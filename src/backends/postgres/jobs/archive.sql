@@ -205,7 +205,7 @@ to_regclass('holdfast.archive_undated') IS NOT NULL
 --
 -- `archive_undated` may not exist yet, so it is addressed as `archive` with the day -1. While it is missing, that
 -- day maps to `archive_rest`. `has_undated_partition` then skips both the DELETE's scan and that of its subquery.
---! args: limit bigint
+--! args: limit bigint, until bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 deleted_undated AS (
   DELETE FROM holdfast.archive AS archive
@@ -217,7 +217,7 @@ deleted_undated AS (
       WHERE @has_undated_partition
         AND expired.expiry_day = -1
         AND expired.namespace_id = :ns
-        AND expired.keep_until <= (SELECT now FROM clock)
+        AND expired.keep_until <= (SELECT least(now, :until) FROM clock)
       ORDER BY expired.keep_until
       LIMIT :limit
       FOR UPDATE SKIP LOCKED
@@ -230,7 +230,7 @@ deleted_rest AS (
     SELECT expired.ctid
     FROM holdfast.archive_rest AS expired
     WHERE expired.namespace_id = :ns
-      AND expired.keep_until <= (SELECT now FROM clock)
+      AND expired.keep_until <= (SELECT least(now, :until) FROM clock)
     ORDER BY expired.keep_until
     LIMIT :limit - (SELECT count(*) FROM deleted_undated)
     FOR UPDATE SKIP LOCKED
@@ -357,7 +357,7 @@ WHERE @archive_by_id(input)
 
 -- name: output_drop
 -- Clears the outputs whose retention (`output_until`) has expired. The archived jobs remain.
---! args: limit bigint
+--! args: limit bigint, until bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
 UPDATE holdfast.archive AS archive
 SET
@@ -368,7 +368,7 @@ FROM (
   SELECT expired.id
   FROM holdfast.archive AS expired
   WHERE expired.namespace_id = :ns
-    AND expired.output_until <= (SELECT now FROM clock)
+    AND expired.output_until <= (SELECT least(now, :until) FROM clock)
   ORDER BY expired.output_until
   LIMIT :limit
   FOR UPDATE SKIP LOCKED

@@ -111,7 +111,7 @@ export async function maintain(
   request: Request<'store.maintain'>,
   trim: Trim,
 ): Promise<Reply<'store.maintain'>> {
-  const { limit, retentionCounts } = request
+  const { limit, retentionCounts, pruneUntil = Number.MAX_SAFE_INTEGER } = request
   if (request.isContinuation !== true) trim.restart()
   let hasMoreSurplus = false
   const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
@@ -125,7 +125,10 @@ export async function maintain(
       break
     }
     const previousDeadCount = deadlinedIds.length + unknownTypeIds.length
-    const reply = await session.runFinishing('queue_maintain', queue, [Math.min(remainingLimit, BATCH.acks)])
+    const reply = await session.runFinishing('queue_maintain', queue, [
+      Math.min(remainingLimit, BATCH.acks),
+      pruneUntil,
+    ])
     const [pruned = 0, outputsDropped = 0, promoted = 0, ...flags] = listOf(reply).map(numberOf)
     const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp, hasSequences] = flags.map(
       (flag) => flag === 1,
@@ -138,7 +141,7 @@ export async function maintain(
     // One queue at a time has an unfinished scan, which bounds the duration of a call and the memory of the scans.
     const counts = countsIn(retentionCounts, queue)
     if (counts !== null && !hasMoreSurplus) {
-      const trimmed = await runCalls(trim.run(queue, counts, remainingLimit - pruned - outputsDropped))
+      const trimmed = await runCalls(trim.run(queue, counts, remainingLimit - pruned - outputsDropped, pruneUntil))
       total.pruned += trimmed.removed
       hasMoreSurplus = trimmed.more
       total.more ||= hasMoreSurplus

@@ -30,13 +30,13 @@ import { withOwnerAges } from './retention-owners.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
 export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence: Fence): Plan<Reply<'store.maintain'>> {
-  const { limit, retentionCounts } = request
+  const { limit, retentionCounts, pruneUntil: until = Number.MAX_SAFE_INTEGER } = request
   if (request.isContinuation !== true) trim.restart()
-  let pruned = (yield* unlessLocked('apply retention', () => change('archive_prune', [{ limit }]))) ?? 0
-  const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned }]) : 0
+  let pruned = (yield* unlessLocked('apply retention', () => change('archive_prune', [{ limit, until }]))) ?? 0
+  const outputsDropped = pruned < limit ? yield* change('output_drop', [{ limit: limit - pruned, until }]) : 0
   let hasMoreSurplus = false
   for (const { queue } of yield* read<{ queue: string }>('archive_queues', retentionCounts === undefined ? [] : [{}])) {
-    const trimmed = yield* trim.run(queue, countsIn(retentionCounts, queue), limit - pruned - outputsDropped)
+    const trimmed = yield* trim.run(queue, countsIn(retentionCounts, queue), limit - pruned - outputsDropped, until)
     pruned += trimmed.removed
     hasMoreSurplus = trimmed.more
     if (hasMoreSurplus) break

@@ -103,7 +103,7 @@ WHERE namespace_id = :ns AND id = :id
 -- Selects the archived jobs whose retention has expired, earliest first.
 SELECT seq, has_history
 FROM holdfast_archive INDEXED BY holdfast_archive_keep
-WHERE namespace_id = :ns AND keep_until <= :now
+WHERE namespace_id = :ns AND keep_until <= min(:now, :until)
 ORDER BY keep_until
 LIMIT {limit}
 
@@ -140,7 +140,7 @@ DELETE FROM holdfast_archive
 WHERE seq IN (
   SELECT seq
   FROM holdfast_archive INDEXED BY holdfast_archive_keep
-  WHERE namespace_id = :ns AND keep_until <= :now
+  WHERE namespace_id = :ns AND keep_until <= min(:now, :until)
   ORDER BY keep_until
   LIMIT :limit
 )
@@ -257,7 +257,7 @@ SET output = NULL, output_until = NULL
 WHERE seq IN (
   SELECT seq
   FROM holdfast_archive INDEXED BY holdfast_archive_output
-  WHERE namespace_id = :ns AND output_until <= :now
+  WHERE namespace_id = :ns AND output_until <= min(:now, :until)
   ORDER BY output_until
   LIMIT :limit
 )
