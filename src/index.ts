@@ -46,7 +46,14 @@ export type { ScheduleClient } from './client/schedules/schedule-client.ts'
 export type { Scheduled, ScheduleListOptions } from './client/schedules/schedule-operations.ts'
 export type { ScheduleRequest, SyncedSchedules, SyncSchedulesOptions } from './client/schedules/schedule-sync.ts'
 export type { SignalOptions, StepClient } from './client/steps/step-operations.ts'
-export type { Health, HealthOptions, Maintained, QueueStats, Stats } from './client/store-operations.ts'
+export type {
+  Health,
+  HealthOptions,
+  Maintained,
+  MaintainOptions,
+  QueueStats,
+  Stats,
+} from './client/store-operations.ts'
 export type {
   DeleteStreamOptions,
   EventStream,

@@ -80,10 +80,10 @@ export async function wrapOpenErrors<T>(context: CommandContext, work: () => Pro
 export async function withStore<T>(
   context: CommandContext,
   work: (store: Holdfast) => Promise<T>,
-  options: { readonly mayCreate?: boolean } = {},
+  options: { readonly mayCreate?: boolean; readonly connect?: ConnectOptions } = {},
 ): Promise<T> {
   const url = storeUrl(context)
-  const store = await openStore(context, requireExistingFile(url)).catch((error: unknown) => {
+  const store = await openStore(context, requireExistingFile(url), options.connect).catch((error: unknown) => {
     if (options.mayCreate !== true || !isMissingFile(error)) throw error
     return createStore(context, url)
   })

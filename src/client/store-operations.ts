@@ -9,7 +9,7 @@ import { sweepAllTypes } from '../actors/maintenance/type-retention.ts'
 import type { Capabilities } from '../backends/capabilities.ts'
 import type { Reply, RetentionCounts, QueueStats as StoredQueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
-import type { HoldfastError } from '../core/errors.ts'
+import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import { JOB_STATES, type JobId, type JobState } from '../core/job.ts'
 import { type LaneAlias, withLane } from '../core/lane-aliases.ts'
 import { DEFAULTS, parseFlag, parseQueueName, refuseUnknown } from '../core/options/config.ts'
@@ -155,6 +155,14 @@ interface LocalWorker {
   health(): WorkerHealth
 }
 
+export interface MaintainOptions {
+  /**
+   * Declares that every job in these queues belongs to the caller. Its retention then also applies to job types and
+   * queues that have no worker. Do not list a queue that another service uses. Default: none.
+   */
+  readonly queues?: readonly string[] | Unset
+}
+
 /** The result of `maintain()`. */
 export interface Maintained extends MaintainResult {
   /** Number of jobs that were recovered because their lease expired. */
@@ -173,7 +181,7 @@ export function storeCalls(context: StoreOperationsContext & ReencryptContext) {
     lanes: queues,
     workers: () => listWorkers(context.backend),
     health: (options?: HealthOptions) => health(context, fleet, options),
-    maintain: () => maintain(context),
+    maintain: async (options?: MaintainOptions) => maintain(withOwnQueues(context, options)),
     reencrypt: async (keyId: string, options?: ReencryptOptions) =>
       (await import('./codec/reencrypt.ts')).reencrypt(context, keyId, options),
   }
@@ -198,6 +206,15 @@ async function stats(context: StoreOperationsContext, queue?: string): Promise<S
   }
 }
 
+/** Other arguments are ignored, because a scheduler that calls `hf.maintain` directly may pass its own. */
+function withOwnQueues(context: StoreOperationsContext, options: MaintainOptions | undefined): StoreOperationsContext {
+  const queues = options?.queues
+  if (queues === undefined) return context
+  if (!Array.isArray(queues)) throw invalidArgument('queues', "expected a list of queue names, such as ['mail']")
+  const names = queues.map((queue, index) => parseQueueName(queue, `queues[${index}]`))
+  return { ...context, sharedRetention: context.sharedRetention.owning(names) }
+}
+
 /** Recovers expired leases, applies retention and fires schedules, as workers do periodically. */
 async function maintain(context: StoreOperationsContext): Promise<Maintained> {
   const local = context.workers().map(({ published }) => published)
@@ -206,7 +223,7 @@ async function maintain(context: StoreOperationsContext): Promise<Maintained> {
   if (counts === undefined && sharedRetention.hasCounts)
     warn(
       { code: 'RETENTION_COUNT_IGNORED' },
-      "maintain() applied no retention count, because a count applies only if all of a queue's workers have one",
+      "maintain() applied no retention count, because a count applies only if all of a queue's workers have one. To apply it to queues that only this service uses, pass { queues }",
     )
   const maintained = await maintainJobs(
     context,

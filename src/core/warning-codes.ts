@@ -484,7 +484,7 @@ export const WARNINGS = {
   RETENTION_COUNT_IGNORED: {
     action: 'review',
     meaning: '`hf.maintain()` did not apply the `count` of its client, because no queue has only workers with a count',
-    advice: 'Set the [retention](../guides/managing-jobs.md#retention) in every worker of the queue',
+    advice: 'Set the [retention](../guides/managing-jobs.md#retention) in every worker of the queue, or pass `queues`',
     repeat: RATE_LIMITED,
   },
   ROW_LOCKED: {

@@ -30,6 +30,8 @@ export class SharedRetention {
   constructor(
     private readonly context: Pick<ActorServices, 'backend' | 'clock'>,
     private readonly own: Retention,
+    /** The queues in which the user has declared every job to be the client's own. */
+    private readonly declared: readonly string[] = [],
   ) {
     this.#counts = retentionCountsOf(own)
   }
@@ -42,18 +44,23 @@ export class SharedRetention {
     this.#served.set(queue, new Set([...(this.#served.get(queue) ?? []), ...types]))
   }
 
+  /** Returns a copy for one call of `maintain({ queues })`. */
+  owning(queues: readonly string[]): SharedRetention {
+    const copy = new SharedRetention(this.context, this.own, queues)
+    for (const [queue, types] of this.#served) copy.serve(queue, [...types])
+    return copy
+  }
+
   /** Returns the counts of this client and of all live workers, or undefined if no queue is limited. */
   async counts(): Promise<RetentionCounts | undefined> {
     const limits: [string, StateCounts][] = []
     const types: [string, readonly string[]][] = []
     for (const [queue, workers] of this.#withOwnQueues(await this.#readWorkers())) {
-      const isOwn = this.#served.has(queue)
-      const settings = [...workers.map(({ retentionCounts }) => retentionCounts), ...(isOwn ? [this.#counts] : [])]
-      const highest = (state: TerminalState): number | null =>
-        highestLimit(settings.map((each) => countsIn(each, queue)?.[state]))
+      const highest = (state: TerminalState): number | null => this.#highestCount(queue, state, workers)
       const counts = { completed: highest('completed'), cancelled: highest('cancelled'), dlq: highest('dlq') }
       if (!isLimited(counts)) continue
       limits.push([queue, counts])
+      if (this.declared.includes(queue)) continue
       // Other types may belong to a service that shares the queue, and whose workers are down.
       const handled = workers
         .filter(isLive)
@@ -81,8 +88,16 @@ export class SharedRetention {
     return { ...raiseAges(own, [DEFAULT_AGES]), queues, lanes: queues }
   }
 
+  #highestCount(queue: string, state: TerminalState, workers: readonly StoredWorker[]): number | null {
+    const own = countsIn(this.#counts, queue)?.[state] ?? null
+    const published = workers.map(({ retentionCounts }) => countsIn(retentionCounts, queue)?.[state])
+    // The workers of a declared queue may leave its count to the maintenance script.
+    if (own !== null && this.declared.includes(queue)) return Math.max(own, ...published.map((count) => count ?? 0))
+    return highestLimit(this.#served.has(queue) ? [...published, own] : published)
+  }
+
   #withOwnQueues(workers: WorkersByQueue): WorkersByQueue {
-    return new Map([...[...this.#served.keys()].map((queue) => [queue, []] as const), ...workers])
+    return new Map([...[...this.#served.keys(), ...this.declared].map((queue) => [queue, []] as const), ...workers])
   }
 
   async #readWorkers(): Promise<WorkersByQueue> {

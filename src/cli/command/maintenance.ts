@@ -1,7 +1,8 @@
 /** Commands for the whole store: `maintain` and `migrate`. `bench` only points to the repository. */
-import { migrate } from '../../index.ts'
+import { LIMITS, parseInteger, parseQueueName } from '../../core/options/config.ts'
+import { migrate, type RetentionOptions } from '../../index.ts'
 import { type Command, storeUrl, withStore, wrapOpenErrors } from '../command.ts'
-import { defined, nameFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { defined, type FlagValues, listFlag, nameFlag, numberFlag, textFlag, UsageError } from '../input/arguments.ts'
 import { maskStoreUrl } from '../output/text.ts'
 
 const MAINTENANCE_LABELS: Readonly<Record<string, string>> = {
@@ -14,12 +15,37 @@ const MAINTENANCE_LABELS: Readonly<Record<string, string>> = {
   fired: 'jobs created by schedules',
 }
 
+function retentionFlags(flags: FlagValues, queues: readonly string[]): RetentionOptions {
+  const counts = ['completed', 'cancelled', 'dead'].flatMap((state) => {
+    const name = `max-${state}`
+    const count = numberFlag(flags, name)
+    if (count === undefined) return []
+    if (queues.length === 0) throw new UsageError(`--${name} needs --queue, which names the queues that are your own`)
+    return [[state, { count: parseInteger(count, `--${name}`, 0, LIMITS.keepCount) }]]
+  })
+  return {
+    queues: Object.fromEntries(queues.map((queue) => [parseQueueName(queue, '--queue'), Object.fromEntries(counts)])),
+  }
+}
+
 export const maintainCommand: Command = {
   name: 'maintain',
-  usage: 'maintain',
+  usage: 'maintain [--queue Q [--max-completed N] [--max-cancelled N] [--max-dead N]]',
   summary: 'run maintenance once: recover expired leases, fire due schedules, apply retention',
+  options: {
+    queue: {
+      type: 'string',
+      multiple: true,
+      meaning: 'your own queues, in which counts also apply to types without a worker',
+    },
+    'max-completed': { type: 'string', meaning: "completed jobs to retain in each; default: the workers' count" },
+    'max-cancelled': { type: 'string', meaning: "cancelled jobs to retain in each; default: the workers' count" },
+    'max-dead': { type: 'string', meaning: "dead letters to retain in each; default: the workers' count" },
+  },
   async run(context) {
-    const counts = await withStore(context, (store) => store.maintain())
+    const queues = listFlag(context.flags, 'queue')
+    const connect = { retention: retentionFlags(context.flags, queues ?? []) }
+    const counts = await withStore(context, (store) => store.maintain({ queues }), { connect })
     context.output.result(counts, () => {
       context.output.fields(
         Object.entries(counts).map(([name, count]) => [MAINTENANCE_LABELS[name] ?? name, String(count)]),
