@@ -17,6 +17,7 @@ import { ModuleRunner } from './module-runner.ts'
 import { unbufferProcessOutput } from './output-cap.ts'
 import { endDetachedPrograms, endGroup, type RunningAttempt } from './process-group.ts'
 import { StartedPrograms } from './started-programs.ts'
+import { UncaughtErrors } from './uncaught-errors.ts'
 
 /** How long a crashing process tries to report its error before it exits. */
 const CRASH_REPORT_MS = 1_000
@@ -70,6 +71,7 @@ const port: MainPort = {
 }
 
 const channel = new MainChannel(port, consumedLines)
+const uncaught = new UncaughtErrors(post, crash)
 /** Null until the first message has arrived. */
 let member: ReturnType<typeof createMember> | null = null
 let attempt: RunningAttempt | null = null
@@ -112,9 +114,13 @@ function receive(message: ProcessMessage): void {
       return
     case 'load':
     case 'teardown':
+      if (uncaught.isCrashing) return
+      uncaught.isEnabled = false
       void member?.loader.serve(message).then((served) => post({ type: 'served', reply: served }))
       return
     case 'run': {
+      if (uncaught.isCrashing) return
+      uncaught.isEnabled = true
       const request = decodeRun(message.message)
       // The run starts only after `taken` has been written, so the parent receives it however this process ends.
       post({ type: 'taken', task: request.task }, (error) => {
@@ -152,6 +158,7 @@ function exitWithGroup(): void {
 
 function crash(error: unknown): void {
   channel.flush()
+  if (uncaught.isCrashing) return
   post({ type: 'dying', failure: toFailure(error) }, () => exit(1))
   // A fallback in case the channel is closed or full.
   setTimeout(() => exit(1), CRASH_REPORT_MS)

@@ -21,7 +21,7 @@ import type { EnqueueOptions } from '../src/definitions/job-definition.ts'
 import type { TakeRequest } from '../src/definitions/named-limit.ts'
 import type { MarkerMethod } from '../src/rules/steps/markers.ts'
 import type { CommitOrder } from '../src/transactions/step-commit.ts'
-import type { MemberData, MemberReply, MemberRequest, ProgramMessage } from './member-protocol.ts'
+import type { CrashMessage, MemberData, MemberReply, MemberRequest, ProgramMessage } from './member-protocol.ts'
 
 /**
  * The outcome of an attempt. `omitted` describes the parts of the output that could not be sent. `payload` takes the
@@ -53,6 +53,7 @@ export type ProcessMessage =
 export type FromProcess =
   | { readonly type: 'listening' }
   | ProgramMessage
+  | CrashMessage
   | { readonly type: 'served'; readonly reply: MemberReply }
   | { readonly type: 'taken'; readonly task: number }
   | { readonly type: 'reply'; readonly task: number; readonly reply: RunReply; readonly memoryMb?: number }

@@ -12,6 +12,7 @@ import { ModuleLoader } from './module-loader.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { capMessages, redirectThreadOutput, resetMessageCount } from './output-cap.ts'
 import { StartedPrograms } from './started-programs.ts'
+import { UncaughtErrors } from './uncaught-errors.ts'
 
 // Captured before any handler module loads, because a module may replace `process.exit`.
 const exit = process.exit.bind(process)
@@ -21,6 +22,7 @@ redirectThreadOutput(workerData.holdfastOutput, () => channel.port1.postMessage(
 const consumedLines = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
 const mainChannel = new MainChannel(channel.port1, consumedLines)
 const data = workerData as MemberData
+const uncaught = new UncaughtErrors((message) => channel.port1.postMessage(message))
 const loader = new ModuleLoader(data)
 const programs = new StartedPrograms(data.id, (message) => channel.port1.postMessage(message))
 const runner = new ModuleRunner(loader.loaded, mainChannel, programs)
@@ -38,6 +40,9 @@ process.once('exit', () => mainChannel.flush())
 
 /** piscina calls this for each task. */
 export function onTask(message: MemberRequest | ThreadCommand | RunMessage): Promise<MemberReply | RunReply> | null {
+  // The worker ignores the replies of a crashing thread.
+  if (uncaught.isCrashing) return new Promise(() => undefined)
+  uncaught.isEnabled = !('type' in message)
   resetMessageCount()
   if (!('type' in message)) return runner.run(decodeRun(message))
   if (message.type === 'start') return null

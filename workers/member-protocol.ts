@@ -2,6 +2,7 @@
  * The messages that control the life of a pool member, which is a handler thread or process: loading modules, reporting
  * programs and ending. `handler-protocol.ts` has the messages of attempts.
  */
+import type { Failure } from '../src/core/job.ts'
 import type { ProcessLimits } from '../src/core/values/value-limits.ts'
 
 /** The data with which a member starts. */
@@ -59,3 +60,9 @@ export type ProgramMessage =
   | { readonly type: 'programExited'; readonly pid: number; readonly wasKilled: boolean }
   | { readonly type: 'browserFolder'; readonly path: string }
   | { readonly type: 'programSignalled' }
+
+/** The member has an uncaught error, and exits after `PRELOAD_REPORT_MS`. */
+export interface CrashMessage {
+  readonly type: 'crashing'
+  readonly failure: Failure
+}

@@ -29,6 +29,9 @@ export const preloadOf = (flag: string): string | null =>
 /** This environment variable is set while a handler thread or process runs the preloads that it has inherited. */
 export const PRELOADING = 'HOLDFAST_PRELOADING'
 
+/** How long a handler thread or process delays its exit after a crash, so that a preload can send its error report. */
+export const PRELOAD_REPORT_MS = 1_000
+
 function workingDirectory(): string {
   try {
     return process.cwd()

@@ -19,7 +19,7 @@ import { type WorkerRole, workerFile } from '../../worker-file.ts'
 import { inspectorFlags } from './inherited-flags.ts'
 import { type LimitedProcess, type MemoryMonitor, recycleAboveMb } from './memory-monitor.ts'
 import { ProcessForwarder } from './output-forwarder.ts'
-import { EXIT_GRACE_MS, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
+import { asFailure, EXIT_GRACE_MS, type MemberListener, type MemberOptions, PoolMember } from './pool-member.ts'
 import { SEMI_SPACES } from './thread-limits.ts'
 import { MEMORY_LIMIT, type PoolRun, runMessage } from './thread-run.ts'
 import { relayToTsxWatch } from './typescript-runners.ts'
@@ -62,7 +62,6 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
   #reportedMb: number | undefined
   /** Runs while the process must confirm a run, or must exit. */
   #killTimer: TimerHandle = null
-  #exitFailure: Failure | null = null
   /** Messages wait here until the entry point listens, because a preload's listener would consume them. */
   #unsent: ProcessMessage[] | null = this.data.preloads.length > 0 ? [] : null
 
@@ -88,7 +87,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
     })
     child.once('exit', () => this.#onProcessExit())
     child.on('error', (error) => {
-      this.#exitFailure ??= toFailure(error)
+      this.exitFailure ??= toFailure(error)
       if (child.pid === undefined) this.onExit()
     })
     this.post({ type: 'start', ...this.data })
@@ -124,7 +123,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
       const limit = maxHeapMb === null ? '' : `; maxHeapMb is ${maxHeapMb}`
       return { code: 'OUT_OF_MEMORY', message: `it ran out of memory (${signalCode ?? exitCode})${limit}` }
     }
-    if (this.#exitFailure !== null) return this.#exitFailure
+    if (this.exitFailure !== null) return this.exitFailure
     const message = signalCode === null ? `it exited with code ${exitCode}` : `it was killed by ${signalCode}`
     return { code: 'EXITED', message }
   }
@@ -142,7 +141,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
   onExceeded(usedMb: number): void {
     const subject = this.hasPrograms ? 'it and its programs' : 'it'
     const message = `${subject} used ${Math.ceil(usedMb)} MiB of memory, and maxMemoryMb is ${this.limitMb}`
-    this.#exitFailure ??= { code: MEMORY_LIMIT, message }
+    this.exitFailure ??= { code: MEMORY_LIMIT, message }
     this.#memory?.unwatch(this)
     this.kill()
   }
@@ -242,7 +241,7 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
     else if (fields.type === 'taken' && isCurrentRun) {
       this.mayHaveStarted = true
       if (this.#child.connected) this.options.timers.clear(this.#killTimer)
-    } else if (fields.type === 'dying') this.#exitFailure ??= asFailure(fields.failure)
+    } else if (fields.type === 'dying') this.exitFailure ??= asFailure(fields.failure)
     else if (fields.type === 'reply' && isCurrentRun && isReply(fields.reply)) {
       this.#keepAliveHandle?.unref()
       this.#memory?.unwatch(this)
@@ -276,11 +275,6 @@ export class HandlerProcess extends PoolMember implements LimitedProcess {
 
 function unref(stream: Readable | null): void {
   if (stream !== null && 'unref' in stream && typeof stream.unref === 'function') stream.unref()
-}
-
-function asFailure(value: unknown): Failure {
-  const isFailure = typeof value === 'object' && value !== null && 'code' in value && 'message' in value
-  return isFailure ? (value as Failure) : toFailure(value)
 }
 
 function isReply(value: unknown): value is RunReply {

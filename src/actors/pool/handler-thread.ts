@@ -46,7 +46,6 @@ export class HandlerThread extends PoolMember {
   #acknowledgedLines: Int32Array | null = null
   #unacknowledgedLines = 0
   #acknowledgeTimer: TimerHandle = null
-  #exitFailure: Failure | null = null
 
   constructor(options: MemberOptions, env: NodeJS.ProcessEnv, listener: MemberListener) {
     super(options, env, listener)
@@ -76,10 +75,10 @@ export class HandlerThread extends PoolMember {
     guardExit(this.#thread, this.#loadLock)
     this.#thread.on('error', (error) => {
       this.isEnding = true
-      this.#exitFailure ??= toFailure(error)
+      this.exitFailure ??= toFailure(error)
     })
     this.#thread.once('exit', (code) => {
-      this.#exitFailure ??= { code: 'EXITED', message: `worker exited with code: ${code}` }
+      this.exitFailure ??= { code: 'EXITED', message: `worker exited with code: ${code}` }
       // A thread that dies while it starts leaves tasks in piscina's queue.
       void this.#piscina.destroy()
       this.#drain()
@@ -90,7 +89,7 @@ export class HandlerThread extends PoolMember {
   }
 
   get exitReason(): Failure {
-    return this.#exitFailure ?? { code: 'EXITED', message: 'it was terminated' }
+    return this.exitFailure ?? { code: 'EXITED', message: 'it was terminated' }
   }
 
   get session(): number | undefined {
@@ -104,7 +103,7 @@ export class HandlerThread extends PoolMember {
   /** The `exit` listener handles a thread that dies. */
   protected sendRequest(request: MemberRequest): void {
     // piscina would start another thread for this task.
-    if (this.#exitFailure !== null) return
+    if (this.exitFailure !== null) return
     const onReply = ([reply]: [MemberReply, unknown]): void => {
       this.#drain()
       this.onServed(reply)
@@ -130,7 +129,7 @@ export class HandlerThread extends PoolMember {
   protected terminate(killedPrograms: readonly number[], isGraceful: boolean, checksLeft = REAP.checks): void {
     if (checksLeft > 0 && killedPrograms.some((pid) => sendSignal(pid, 0)))
       this.options.timers.set(() => this.terminate(killedPrograms, isGraceful, checksLeft - 1), REAP.intervalMs)
-    else if (isGraceful && this.programs.isUsed && this.#exitFailure === null) this.#exit()
+    else if (isGraceful && this.programs.isUsed && this.exitFailure === null) this.#exit()
     else void terminateAfterLoad(this.#thread, this.#loadLock)
   }
 

@@ -7,8 +7,9 @@ import { fileURLToPath } from 'node:url'
 import type { MainMessage, RunReply } from '../../../workers/handler-protocol.ts'
 import type { MemberData, MemberReply, MemberRequest } from '../../../workers/member-protocol.ts'
 import { sharedMonotonic, type Timers } from '../../core/clock.ts'
+import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
-import { PRELOADING, preloadOf } from '../../core/node-flags.ts'
+import { PRELOAD_REPORT_MS, PRELOADING, preloadOf } from '../../core/node-flags.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { processLimits } from '../../core/values/value-limits.ts'
 import type { Isolation } from '../../definitions/isolation.ts'
@@ -51,6 +52,11 @@ function relayToNodeWatch(message: unknown): void {
   if (process.env.WATCH_REPORT_DEPENDENCIES !== undefined && process.connected) process.send?.(message, () => undefined)
 }
 
+export function asFailure(value: unknown): Failure {
+  const isFailure = typeof value === 'object' && value !== null && 'code' in value && 'message' in value
+  return isFailure ? (value as Failure) : toFailure(value)
+}
+
 export abstract class PoolMember {
   /** A member moves to another host if its module turns out to need a pool of its own. */
   listener: MemberListener
@@ -70,6 +76,7 @@ export abstract class PoolMember {
   /** Resolves when the member is gone and its programs have been killed. */
   readonly exited: Promise<void>
   protected run: PoolRun | null = null
+  protected exitFailure: Failure | null = null
   protected readonly options: MemberOptions
   protected readonly data: MemberData
   #resolveExited: () => void = () => undefined
@@ -81,6 +88,7 @@ export abstract class PoolMember {
   #hasTeardown = false
   #hasFailedLoad = false
   #isTornDown = false
+  #isCrashing = false
   #isGone = false
 
   constructor(options: MemberOptions, env: NodeJS.ProcessEnv, listener: MemberListener) {
@@ -232,12 +240,16 @@ export abstract class PoolMember {
     this.#onServed?.(reply)
   }
 
-  /** Handles a `ctx` call of the current run, or a report of a program. Returns false for all other messages. */
+  /** Handles a `ctx` call of the current run, or a report of a program or a crash. Returns false for other messages. */
   protected receive(message: unknown): boolean {
     const { run } = this
     if (isThreadMessage(message)) {
       const isCurrent = run?.parts.number === message.task && run.state !== 'settled'
       if (isCurrent) serveMessage(run, message, (reply) => this.post(reply))
+      return true
+    }
+    if (Object(message).type === 'crashing') {
+      this.#onCrashing(asFailure(Object(message).failure))
       return true
     }
     relayToNodeWatch(message)
@@ -251,10 +263,22 @@ export abstract class PoolMember {
     return true
   }
 
+  /** The attempt fails only when the member has exited, so that its retry does not overlap the handler. */
+  #onCrashing(failure: Failure): void {
+    if (this.#isCrashing) return
+    this.#isCrashing = true
+    this.isEnding = true
+    this.exitFailure ??= failure
+    // A handler that blocks its event loop would keep the member from exiting.
+    const { timers } = this.options
+    const timer = timers.set(() => this.kill(), PRELOAD_REPORT_MS + EXIT_GRACE_MS)
+    void this.exited.then(() => timers.clear(timer))
+  }
+
   /** The programs of a stopped attempt are killed before its outcome is known, so that no retry overlaps them. */
   protected onReply(run: PoolRun, reply: RunReply): void {
     // The handler of a killed member may still notice that its programs have died.
-    if (this.run !== run || run.state !== 'sent') return
+    if (this.run !== run || run.state !== 'sent' || this.#isCrashing) return
     this.run = null
     const { abortReason } = run
     const wasStopped = abortReason !== null && abortReason.code !== 'SUSPENDED'

@@ -1,0 +1,80 @@
+/** Tests uncaught errors in handler threads and processes whose preload listens for them, as error trackers do. */
+import { execFile } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { beforeAll, expect, it } from 'vitest'
+import { temporaryFolder } from '../../support/cli.ts'
+import { writeFiles } from '../../support/flags-app.ts'
+
+const root = temporaryFolder()
+
+beforeAll(() => {
+  mkdirSync(join(root, 'node_modules'))
+  symlinkSync(fileURLToPath(new URL('../../..', import.meta.url)), join(root, 'node_modules/holdfast'), 'junction')
+})
+
+/** The report is asynchronous, so an immediate exit would lose it. */
+const TRACKER = `globalThis.report = (error) => setTimeout(() => require('node:fs').appendFileSync('reports', error.message + ' '), 20)
+  process.on('uncaughtException', report).on('unhandledRejection', report)`
+
+const MAIN = `import { connect, defineJob, inThread, retry } from 'holdfast'
+  const hf = await connect('memory:')
+  const outcomes = await Promise.all(['thread', 'process'].map(async (isolation) => {
+    const job = defineJob(isolation, { queue: isolation, retry: retry.none(), timeout: '15s' })
+    const { id } = await hf.enqueue(job, null)
+    await hf.runUntilEmpty({ concurrency: 1, handlers: [inThread(job, new URL('./job.mjs', import.meta.url), { isolation })] })
+    const { state, lastFailure } = await hf.get(id)
+    return lastFailure?.message ?? state
+  }))
+  console.log(JSON.stringify(outcomes))
+  await hf.close()`
+
+const IMPORT = '--import=./tracker.cjs'
+const REQUIRE = '--require=./tracker.cjs'
+
+/** Returns the outcomes in a thread and in a process, and the messages that the preload has reported. */
+async function run(job: string, flags = [IMPORT], nodeOptions = '') {
+  const cwd = mkdtempSync(join(root, 'app-'))
+  writeFiles(cwd, { 'main.mjs': MAIN, 'tracker.cjs': TRACKER, 'job.mjs': job, reports: '' })
+  const env = { ...process.env, NODE_OPTIONS: nodeOptions }
+  const { stdout } = await promisify(execFile)(process.execPath, [...flags, 'main.mjs'], { cwd, env })
+  return { outcomes: JSON.parse(stdout), reports: readFileSync(join(cwd, 'reports'), 'utf8').trim() }
+}
+
+const THROW = `throw new Error('boom')`
+const REJECT = `Promise.reject(new Error('boom'))`
+const crashed = expect.stringContaining('died: boom')
+
+/** A handler whose callback runs `fault`. `after` runs once Node has raised the error. */
+const handlerWith = (fault: string, after = ''): string =>
+  `export default () => new Promise((resolve) => setImmediate(() => { setImmediate(() => { ${after} }); ${fault} }))`
+
+it.concurrent.each([
+  ['an exception, with --import', handlerWith(THROW), [IMPORT], ''],
+  ['a rejection, with NODE_OPTIONS', handlerWith(REJECT), [], REQUIRE],
+  ['a rejection in a handler that still returns, with --require', handlerWith(REJECT, 'resolve()'), [REQUIRE], ''],
+])('fails the attempt, and lets the preload report once, after %s', async (_name, job, flags, nodeOptions) => {
+  expect(await run(job, flags, nodeOptions)).toEqual({ outcomes: [crashed, crashed], reports: 'boom boom' })
+})
+
+it.concurrent('kills a handler that blocks its event loop after the error', async () => {
+  const block = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)'
+  expect((await run(handlerWith(THROW, block))).outcomes).toEqual([crashed, crashed])
+})
+
+it.concurrent.each([
+  ['unhandledRejection', REJECT, 'completed'],
+  ['uncaughtException', THROW, crashed],
+])("keeps the effect of a handler module's listener for %s", async (event, fault, inProcess) => {
+  const job = `process.on('${event}', report); ${handlerWith(fault, 'resolve()')}`
+  expect((await run(job)).outcomes).toEqual(['completed', inProcess])
+})
+
+it.concurrent.each([
+  ['with --unhandled-rejections=warn', handlerWith(REJECT, 'resolve()'), [IMPORT, '--unhandled-rejections=warn']],
+  ['while the module loads', `${REJECT}; export default () => {}`, [IMPORT]],
+])('continues after a rejection %s', async (_name, job, flags) => {
+  expect((await run(job, flags)).outcomes).toEqual(['completed', 'completed'])
+})
