@@ -250,7 +250,15 @@ export type { ScheduleInfo, ScheduleRange } from './rules/schedules/schedule-inf
 export type { OpenTransaction, Transaction } from './transactions/caller-transaction.ts'
 export type { Consumer } from './worker/consumer.ts'
 export type { ConsumerEvents } from './worker/consumer-events.ts'
-export type { GivesContext, NeedsContext, RunLimits, StopOptions, Worker, WorkerOptions } from './worker/worker.ts'
+export type {
+  GivesContext,
+  NeedsContext,
+  RunLimits,
+  StopOptions,
+  Worker,
+  WorkerOptions,
+  WorkerPauseOptions,
+} from './worker/worker.ts'
 export type { AttemptEventFields, ProgressEventFields, SlotEventFields, WorkerEvents } from './worker/worker-events.ts'
 export type { WorkerHealth } from './worker/worker-health.ts'
 export type { WorkerInfo } from './worker/worker-list.ts'

@@ -13,6 +13,7 @@ interface StarterContext {
   readonly topics: TopicOperations
   readonly runtimes: Set<Runtime>
   readonly isClosing: () => boolean
+  readonly isClosed: () => boolean
 }
 
 export interface Started {
@@ -28,7 +29,7 @@ export type StartWorker = (
 ) => Promise<Started>
 
 export const workerStarter =
-  ({ engine, topics, runtimes, isClosing }: StarterContext): StartWorker =>
+  ({ engine, topics, runtimes, isClosing, isClosed }: StarterContext): StartWorker =>
   async (options, isOneShot, onCreated) => {
     const code = requireWorkerCode() ?? (await importWorkerCode())
     if (isClosing()) throw closedError()
@@ -54,5 +55,7 @@ export const workerStarter =
       const types = handlers.types.filter((type) => handlers.get({ queue, type }) !== undefined)
       engine.sharedRetention.serve(queue, types)
     }
-    return { runtime, worker: new Worker(runtime, settings, () => runtimes.delete(runtime)) }
+    // An idle worker stops at once, but its shutdown lasts while `hf.close()` waits for the client's other workers.
+    const isShutDown = (): boolean => runtime.hasStopped && (!isClosing() || isClosed())
+    return { runtime, worker: new Worker(runtime, settings, () => runtimes.delete(runtime), isShutDown) }
   }

@@ -23,10 +23,11 @@ export class Pause {
     this.#drained = Promise.resolve()
   }
 
-  async begin(stopped: Promise<void>): Promise<void> {
+  async begin(stopped: Promise<void>, waits: boolean): Promise<void> {
     const { dispatcher } = this.host
     const { inContext, timers } = dispatcher.options.env
     this.#drained ??= inContext(() => this.#drain())
+    if (!waits) return
     const drained = this.#drained
     // The caller gets its promise first, so that it can await it.
     await new Promise<void>((resolve) => timers.defer(resolve))

@@ -83,6 +83,7 @@ export class Runtime {
   private readonly stopped = newDeferred()
   private size: WorkerSize
   private stopping: Promise<void> | null = null
+  hasStopped = false
   private stopListening: () => void = () => {}
   private fatalError: HoldfastError | null = null
 
@@ -335,12 +336,12 @@ export class Runtime {
     this.engine.inContext(() => actor?.abort(cancellationOf(id)))
   }
 
-  pause(): Promise<void> {
-    return this.pausing.begin(this.stopped.promise)
+  pause(waits: boolean): Promise<void> {
+    return this.pausing.begin(this.stopped.promise, waits)
   }
 
   resume(): void {
-    this.engine.inContext(() => this.pausing.end())
+    if (this.stopping === null) this.engine.inContext(() => this.pausing.end())
   }
 
   /** Resolves when the running handlers fit the new limits, or larger limits that were set since, or the worker stops. */
@@ -390,6 +391,7 @@ export class Runtime {
     if (this.dispatcher.isQuiet && dependencyResolver.isBusy) await flushBriefly(dependencyResolver, timers)
     this.stopped.resolve()
     await delay(0, timers)
+    this.hasStopped = true
   }
 
   private track(task: Promise<void>): void {

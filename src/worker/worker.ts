@@ -189,6 +189,12 @@ export interface StopOptions {
   readonly deadline?: Duration | Unset
 }
 
+/** Options of `worker.pause()`. */
+export interface WorkerPauseOptions {
+  /** Whether the call waits for the running jobs to finish. Default true. */
+  readonly wait?: boolean | Unset
+}
+
 /** Throws INVALID_ARGUMENT or INVALID_DURATION. */
 export function parseStopDeadline(options: StopOptions): number {
   refuseUnknown(options, STOP_OPTIONS, 'options')
@@ -299,6 +305,8 @@ export function defaultId(random: Random): string {
 
 type Listener<E extends keyof WorkerEvents> = (...args: WorkerEvents[E]) => void
 
+const stoppedError = (): HoldfastError => new HoldfastError('CLOSED', 'the worker was stopped')
+
 /** A running worker. */
 export class Worker {
   /** The worker id, as listed by `hf.workers()`. */
@@ -309,10 +317,12 @@ export class Worker {
   readonly lanes: readonly string[]
   readonly #runtime: Runtime
   readonly #onStopped: () => void
+  readonly #isShutDown: () => boolean
 
-  constructor(runtime: Runtime, settings: WorkerSettings, onStopped: () => void) {
+  constructor(runtime: Runtime, settings: WorkerSettings, onStopped: () => void, isShutDown: () => boolean) {
     this.#runtime = runtime
     this.#onStopped = onStopped
+    this.#isShutDown = isShutDown
     this.id = settings.id
     this.queues = settings.queues
     this.lanes = settings.queues
@@ -347,13 +357,22 @@ export class Worker {
    * running jobs have finished, or when the worker is resumed or has stopped. If one of its own handlers awaits the
    * call directly, it does not wait for any job. To pause a queue for all workers, use `hf.pause()`.
    */
-  pause(): Promise<void> {
-    return this.#runtime.pause()
+  // A separate signature, so that the bound method compiles as an event listener.
+  pause(): Promise<void>
+  /** With `wait: false`, pauses the worker and resolves at once. Use it in code that handlers share or wait for. */
+  pause(options?: WorkerPauseOptions): Promise<void>
+  async pause(options?: WorkerPauseOptions): Promise<void> {
+    // Other arguments are ignored, because an event listener receives a signal's name or an error.
+    const wait = options?.wait
+    await this.#runtime.pause(wait === undefined || parseFlag(wait, 'options.wait'))
   }
 
-  /** Lets a paused worker claim jobs again. Rejects with CLOSED if the worker was stopped. */
+  /**
+   * Lets a paused worker claim jobs again. Does nothing while `stop()` or `hf.close()` is stopping the worker, and
+   * rejects with CLOSED afterwards.
+   */
   async resume(): Promise<void> {
-    this.#requireRunning()
+    if (this.#isShutDown()) throw stoppedError()
     this.#runtime.resume()
   }
 
@@ -389,7 +408,7 @@ export class Worker {
   }
 
   #requireRunning(): void {
-    if (this.#runtime.currentStatus.isStopping) throw new HoldfastError('CLOSED', 'the worker was stopped')
+    if (this.#runtime.currentStatus.isStopping) throw stoppedError()
   }
 
   /**

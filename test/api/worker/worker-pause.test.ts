@@ -106,3 +106,50 @@ it('waits for a running job until resume() or stop()', async () => {
   await expect(worker.resume()).rejects.toMatchObject({ code: 'CLOSED' })
   expect(await countsAfter(0)).toMatchObject({ queued: 3 })
 })
+
+it('does not deadlock handlers that share one pause({ wait: false })', async () => {
+  let shared: Promise<void> | undefined
+  const handler = handle(task, async (_, ctx) => {
+    await ctx.sleep('both start', 10)
+    shared ??= worker.pause({ wait: false })
+    await shared
+  })
+  const { worker, countsAfter } = await stage({ handlers: [handler], concurrency: 2 })
+  await worker.resume()
+  expect(await countsAfter(1_000)).toMatchObject({ completed: 2, queued: 1 })
+})
+
+it('rejects an invalid wait option, and ignores the arguments of an event', async () => {
+  const { worker, settle } = await stage({ handlers: [handle(task, () => 1)], paused: false })
+  await expect(worker.pause({ wait: 'no' as never })).rejects.toThrow('options.wait: expected true or false')
+  expect(worker.isPaused).toBe(false)
+  const listener: (event: unknown) => Promise<void> = worker.pause.bind(worker)
+  for (const event of ['SIGUSR2', null, { code: 'EPIPE' }]) await settle(listener(event))
+  expect(worker.isPaused).toBe(true)
+})
+
+it('ignores resume() while the worker stops', async () => {
+  let finish = (): void => {}
+  const work = new Promise<void>((resolve) => {
+    finish = resolve
+  })
+  const { worker, settle, countsAfter } = await stage({ handlers: [handle(task, () => work)] })
+  await worker.resume()
+  await countsAfter(100)
+  const resumedAfterPause = worker.pause().then(() => worker.resume())
+  await countsAfter(100)
+  await settle(Promise.all([worker.stop(), worker.resume().then(finish), resumedAfterPause]))
+  expect(await countsAfter(1_000)).toMatchObject({ completed: 1, queued: 2 })
+})
+
+it('ignores resume() while hf.close() waits for another worker, and rejects it afterwards', async () => {
+  const handlers = [handle(task, () => new Promise(() => {}))]
+  const { client, worker, settle, countsAfter } = await stage({ handlers })
+  await settle(client.worker({ handlers }))
+  await countsAfter(100)
+  const closed = client.close()
+  await countsAfter(5_000)
+  await worker.resume()
+  await settle(closed)
+  await expect(worker.resume()).rejects.toMatchObject({ code: 'CLOSED' })
+})
