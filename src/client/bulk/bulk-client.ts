@@ -19,7 +19,7 @@ import {
 } from '../../definitions/bulk.ts'
 import type { BulkCheckpoint, BulkTask } from '../../definitions/bulk-task.ts'
 import type { Engine } from '../../worker/engine.ts'
-import { checkFilterFields, parseStates } from '../jobs/job-list.ts'
+import { parseStates, readFilter } from '../jobs/job-list.ts'
 import type { ReplayOnceContext } from '../jobs/replay-once.ts'
 import { BulkRun } from './bulk-run.ts'
 
@@ -49,7 +49,8 @@ const REPLAY_OPTIONS = new Set([...BULK_OPTIONS, 'resume', 'afterHook', 'reuseKe
 type Request = Omit<BulkTask, 'states' | 'isSelected' | 'asOf' | 'askedAt'>
 
 export function bulkCalls(client: ClientMethods, context: ReplayOnceContext & Pick<Engine, 'random'>): BulkClient {
-  async function run(request: Request, options: BulkOptions): Promise<BulkResult> {
+  async function run(given: Request, options: BulkOptions): Promise<BulkResult> {
+    const request = { ...given, filter: readFilter(given.filter) }
     const { onProgress, signal = new AbortController().signal } = options
     const states = parseFilterStates(request)
     const dryRun = parseFlag(options.dryRun, 'dryRun')
@@ -98,9 +99,8 @@ const toResult = ({ cursor: _cursor, sequencePass: _pass, ...result }: BulkCheck
 const isFollowUp = ({ hookOf, entity }: JobRecord): boolean =>
   (hookOf ?? entity?.timer ?? entity?.timerChange) !== undefined
 
-/** Checks the fields of the filter, and returns the states that it selects. `list()` validates the other values. */
+/** Returns the states that the filter selects. `list()` validates the other values. */
 function parseFilterStates({ action, filter }: Request): readonly JobState[] {
-  checkFilterFields(filter)
   // A list ignores such a condition. Here that would change more jobs than the caller has asked for.
   for (const [name, value] of Object.entries(filter))
     if (value === undefined) throw invalidArgument(`filter.${name}`, 'is undefined; omit it to match every job')

@@ -3,7 +3,6 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import type { Clock, Timers } from '../../core/clock.ts'
-import { refuseUnknown } from '../../core/options/config.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import type { Duration } from '../../core/time/duration.ts'
 import {
@@ -23,6 +22,7 @@ import { sequenceOf } from '../../rules/entities/header.ts'
 import { parseTimerSchedule, type TimerOptions } from '../../rules/entities/timers.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { type EnqueueTxRequest, throughTransaction } from '../jobs/enqueue-tx.ts'
+import { readFilterFields } from '../jobs/filter-fields.ts'
 import type { JobHandle } from '../jobs/job-handle.ts'
 import { listJobs } from '../jobs/job-list.ts'
 import type { JobOperations } from '../jobs/job-operations.ts'
@@ -164,8 +164,8 @@ function createRef(
     },
     watch: () => stateWatches.open(entity, key),
     async messages(options = {}) {
-      refuseUnknown(options, MESSAGE_LIST_OPTIONS, 'options')
-      return await listJobs({ ...options, queue, type: name, sequence }, { backend, clock })
+      const filter = readFilterFields(options, MESSAGE_LIST_OPTIONS, 'options')
+      return await listJobs({ ...filter, queue, type: name, sequence }, { backend, clock })
     },
     async delete(options) {
       const handle = await jobs.enqueue(messageJob(entity, key, deletionType(options)), undefined)

@@ -1,11 +1,10 @@
 /** Implements `hf.count()`. */
 import { EVENTS_QUEUE } from '../../core/event-names.ts'
 import { JOB_STATES } from '../../core/job.ts'
-import { withCurrentNames } from '../../core/lane-aliases.ts'
 import { LIMITS } from '../../core/options/config.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
 import type { Engine } from '../../worker/engine.ts'
-import { checkFilterFields, listJobs, parseList } from './job-list.ts'
+import { listJobs, parseList, readFilter } from './job-list.ts'
 
 /** The conditions that the store's counts can answer. Every other condition needs a scan. */
 const COUNTED_FIELDS = new Set(['queue', 'lane', 'state'])
@@ -14,11 +13,11 @@ const STEP_MS = 1_000
 
 type Context = Pick<Engine, 'backend' | 'clock'>
 
-export async function countJobs(filter: ListOptions, context: Context): Promise<number> {
-  checkFilterFields(filter)
+export async function countJobs(given: ListOptions, context: Context): Promise<number> {
+  const filter = readFilter(given)
   if (Object.entries(filter).some(([name, value]) => value !== undefined && !COUNTED_FIELDS.has(name)))
     return scan(filter, context)
-  const { queue, states } = parseList(withCurrentNames(filter)).query
+  const { queue, states } = parseList(filter).query
   const { queues } = await context.backend.ask('queue.stats', { queues: queue === null ? null : [queue] })
   return queues
     .filter((stats) => queue !== null || stats.queue !== EVENTS_QUEUE)

@@ -18,7 +18,6 @@ import {
   parseJobType,
   parseQueueName,
   parseText,
-  refuseUnknown,
   show,
 } from '../../core/options/config.ts'
 import { originOf, ownMetadata } from '../../core/origin.ts'
@@ -29,15 +28,15 @@ import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
 import { parseWaitKind, stateOfWait, waitsOf } from '../../observe/explain/job-waits.ts'
 import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
+import { readFilterFields, readMetadataFields } from './filter-fields.ts'
 import { toRecord } from './job-record.ts'
 import { PageInputs } from './list-inputs.ts'
 
-const FILTER_OPTIONS: readonly string[] = [
-  ...['queue', 'state', 'type', 'label', 'waitingFor', 'replayed'],
+const FILTER_FIELDS = new Set([
+  ...['queue', 'lane', 'state', 'type', 'label', 'waitingFor', 'replayed'],
   ...['key', 'sequence', 'partition', 'worker', 'metadata', 'since', 'until'],
-]
-const FILTER_FIELDS = new Set([...FILTER_OPTIONS, 'lane'])
-const OPTIONS = new Set([...FILTER_OPTIONS, 'order', 'limit', 'cursor', 'inputs', 'within'])
+])
+const OPTIONS = new Set([...FILTER_FIELDS, 'order', 'limit', 'cursor', 'inputs', 'within'])
 /**
  * Minimum store page size when filtering. Enqueue times can be slightly out of order, so a small page that is beyond
  * the time range could end the search too early.
@@ -63,7 +62,7 @@ interface ParsedList {
 type ListContext = Pick<Engine, 'backend' | 'clock'>
 
 export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
-  const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(withCurrentNames(options))
+  const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(options)
   const inputs = parseFlag(options.inputs, 'inputs') ? new PageInputs(backend) : null
   const deadline = clock.monotonic() + withinMs
   const readPage = async (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
@@ -106,7 +105,7 @@ export async function listJobs(options: ListOptions, { backend, clock }: ListCon
 
 /** Returns a predicate for the jobs that a list with these options contains. */
 export function listMatcher(options: ListOptions): Filter {
-  const { query, filter } = parseList(withCurrentNames(options))
+  const { query, filter } = parseList(options)
   return (job) =>
     (query.queue ?? job.queue) === job.queue &&
     (query.type ?? job.type) === job.type &&
@@ -114,17 +113,12 @@ export function listMatcher(options: ListOptions): Filter {
     (filter?.(job) ?? true)
 }
 
-/** Checks that a filter has only the conditions of a list, without its options for paging. */
-export function checkFilterFields(filter: ListOptions): void {
-  // An empty array of ids, or a promise that was not awaited, has no conditions and would match every job.
-  if (Object.prototype.toString.call(filter) !== '[object Object]')
-    throw invalidArgument('filter', `expected an object such as { queue: 'mail' }; got ${show(filter)}`)
-  refuseUnknown(filter, FILTER_FIELDS, 'filter')
-}
+/** Returns the filter as a plain object. It may have the conditions of a list, but not its options for paging. */
+export const readFilter = (filter: ListOptions): ListOptions => readFilterFields(filter, FILTER_FIELDS, 'filter')
 
 /** Validates the options before the store is called. */
-export function parseList(options: ListOptions): ParsedList {
-  refuseUnknown(options, OPTIONS, 'options')
+export function parseList(given: ListOptions): ParsedList {
+  const options = withCurrentNames(readFilterFields(given, OPTIONS, 'options'))
   const { queue, type, limit = DEFAULTS.listLimit, cursor = null, since, until, within } = options
   const { order = 'newest' } = options
   if (order !== 'newest' && order !== 'oldest')
@@ -211,9 +205,7 @@ const toText = (value: unknown): string | null =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : null
 
 function parseMetadata(metadata: unknown): readonly (readonly [name: string, text: string])[] {
-  if (typeof metadata !== 'object' || metadata === null || Array.isArray(metadata))
-    throw invalidArgument('metadata', 'expected an object such as { tenant: 42 }')
-  return Object.entries(metadata).map(([name, value]) => {
+  return readMetadataFields(metadata).map(([name, value]) => {
     const text = toText(value)
     if (text === null)
       throw invalidArgument(`metadata.${name}`, `expected a string, a number or a boolean; got ${show(value)}`)
