@@ -7,6 +7,7 @@ import type { Holdfast } from '../../index.ts'
 import { type InspectJobsOptions, inspectJobs } from '../../integrations/xstate/jobs/inspect-jobs.ts'
 import { toStatelyMessage } from '../../integrations/xstate/jobs/stately-message.ts'
 import { matchesKey } from '../command/dashboard.ts'
+import { maskStoreUrl, maskUrls } from '../output/text.ts'
 import { pageOf, pagePolicy } from './page.ts'
 
 /** A page that has stopped reading is disconnected when this much is waiting for it. */
@@ -42,16 +43,20 @@ export const inspectorListener =
     else start(404, 'plain').end('Not found.\n')
   }
 
+/** The inspector is another site. Masking the finished JSON instead could cut an escape sequence in half. */
+const maskError = (key: string, value: unknown): unknown =>
+  (key === 'message' || key === 'code') && typeof value === 'string' ? maskUrls(value) : value
+
 /** Each page has its own subscription, so a reload shows the transitions so far and the server retains no events. */
 function sendEvents({ store, jobs }: Settings, response: ServerResponse): void {
   const send = (name: string, data: unknown): void => {
     if (response.writableLength > UNSENT_BYTES_MAX) response.destroy()
-    else response.write(`event: ${name}\ndata: ${JSON.stringify(data)}\n\n`)
+    else response.write(`event: ${name}\ndata: ${JSON.stringify(data, maskError)}\n\n`)
   }
   response.flushHeaders()
   const { unsubscribe } = inspectJobs(store, jobs, {
     next: (event) => send('message', toStatelyMessage(event)),
-    error: (error) => send('problem', String(error)),
+    error: (error) => send('problem', maskStoreUrl(String(error))),
   })
   response.on('close', unsubscribe)
 }
