@@ -1,9 +1,11 @@
 /** `cancel --all` and `retry --all`, which change every job that matches a filter. */
 
-import type { BulkResult } from '../../index.ts'
+import { countedBulkCalls, type StateCounts } from '../../client/bulk/bulk-admin.ts'
+import { type BulkResult, JOB_STATES } from '../../index.ts'
 import { type Command, type CommandContext, type ExitCode, withStore } from '../command.ts'
 import { defined, missingArgument, requireFlag, statesFlag, UsageError } from '../input/arguments.ts'
 import { findQueue } from '../input/find-queue.ts'
+import { warnAndWait } from '../output/notice.ts'
 import { showNumber } from '../output/text.ts'
 import { parseFilter, SELECTION_FLAGS } from './jobs.ts'
 
@@ -14,9 +16,14 @@ export const BULK_FLAGS = {
 } as const
 
 const WORDING = {
-  cancelMany: { done: 'cancelled', skipped: 'finished in the meantime' },
-  retryNowMany: { done: 'made ready', skipped: 'sleeps, waits and timers, or changed in the meantime' },
+  cancelMany: { verb: 'cancel', done: 'cancelled', skipped: 'finished in the meantime' },
+  retryNowMany: {
+    verb: 'make ready',
+    done: 'made ready',
+    skipped: 'sleeps, waits and timers, or changed in the meantime',
+  },
 } as const
+type Method = keyof typeof WORDING
 
 /** A filter needs `--all`, so that a script with an empty `$ID` cannot change a whole queue. */
 export function isBulk({ flags, words }: CommandContext, command: Command): boolean {
@@ -26,15 +33,19 @@ export function isBulk({ flags, words }: CommandContext, command: Command): bool
   return flags.all === true
 }
 
-export async function changeAll(context: CommandContext, method: keyof typeof WORDING): Promise<ExitCode> {
+export async function changeAll(context: CommandContext, method: Method): Promise<ExitCode> {
   const { flags, output, bar } = context
   const filter = defined({ ...parseFilter(flags), state: statesFlag(flags, 'state') })
   const dryRun = flags['dry-run'] === true
   const onProgress = ({ done, skipped, failed, total }: BulkResult): void =>
     bar.update({ done: done + skipped + failed, total, note: 'jobs' })
+  // In other queues, "retry all" means the failed jobs. This comes first, because `--state dlq` is rejected.
+  if (method === 'retryNowMany')
+    context.warn('retry does not run dead letters; for those, use holdfast dlq --replay with your filters')
   const result = await withStore(context, async (store) => {
     if (filter.queue !== undefined) await findQueue(context, store, filter.queue)
-    return store[method](filter, { dryRun, onProgress }).finally(() => bar.clear())
+    const calls = countedBulkCalls(store, (counts) => announce(context, method, counts))
+    return calls[method](filter, { dryRun, onProgress }).finally(() => bar.clear())
   })
   const { done, skipped, failed, errors } = result
   output.result({ ...result, ...(dryRun && { dryRun }) }, () => {
@@ -44,4 +55,23 @@ export async function changeAll(context: CommandContext, method: keyof typeof WO
     for (const { id, message } of errors) output.line(`  ${id}: ${message}`)
   })
   return failed > 0 ? 1 : 0
+}
+
+async function announce({ flags, bar, warn }: CommandContext, method: Method, counts: StateCounts): Promise<void> {
+  const parts = JOB_STATES.flatMap((state) => (counts[state] ? `${showNumber(counts[state])} ${state}` : []))
+  warn(`jobs to ${WORDING[method].verb}: ${parts.join(', ') || 'none'}`)
+  if (!bar.isOnTerminal || flags['dry-run'] === true || parts.length === 0) return
+  if (method === 'cancelMany')
+    await warnAndWait(
+      warn,
+      'a cancellation cannot be undone',
+      'to cancel fewer jobs, press Ctrl-C and add --state, --queue or --type',
+    )
+  // The counts omit the scheduled jobs that have run, because a bulk retry skips them.
+  else if (counts.scheduled !== undefined)
+    await warnAndWait(
+      warn,
+      'the scheduled jobs have never run, and would start before they are due',
+      'to retry only jobs that failed, press Ctrl-C and use --state retry_wait',
+    )
 }

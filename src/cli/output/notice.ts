@@ -1,4 +1,4 @@
-/** Warns a user at a terminal before a command repeats side effects. */
+/** Warns a user at a terminal before a command does something that cannot be undone. */
 import { setTimeout as pause } from 'node:timers/promises'
 
 /** The time to read the notice and press Ctrl-C. A prompt would block the scripts that run on a terminal. */

@@ -21,7 +21,7 @@ import type { BulkCheckpoint, BulkTask } from '../../definitions/bulk-task.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { parseStates, readFilter } from '../jobs/job-list.ts'
 import type { ReplayOnceContext } from '../jobs/replay-once.ts'
-import { BulkRun } from './bulk-run.ts'
+import { BulkRun, type StateCounts } from './bulk-run.ts'
 
 /** The methods of a client that change all jobs that match a filter. */
 export interface BulkClient {
@@ -48,7 +48,12 @@ const REPLAY_OPTIONS = new Set([...BULK_OPTIONS, 'resume', 'afterHook', 'reuseKe
 
 type Request = Omit<BulkTask, 'states' | 'isSelected' | 'asOf' | 'askedAt'>
 
-export function bulkCalls(client: ClientMethods, context: ReplayOnceContext & Pick<Engine, 'random'>): BulkClient {
+/** `onCounted` is awaited before the first change. Jobs that are enqueued in the meantime are not selected. */
+export function bulkCalls(
+  client: ClientMethods,
+  context: ReplayOnceContext & Pick<Engine, 'random'>,
+  onCounted?: (counts: StateCounts) => Promise<void>,
+): BulkClient {
   async function run(given: Request, options: BulkOptions): Promise<BulkResult> {
     const request = { ...given, filter: readFilter(given.filter) }
     const { onProgress, signal = new AbortController().signal } = options
@@ -68,6 +73,7 @@ export function bulkCalls(client: ClientMethods, context: ReplayOnceContext & Pi
     const bulk = new BulkRun({ ...request, states, isSelected, asOf, askedAt: asOf, dryRun }, client, context)
     const total = (await bulk.count(() => !signal.aborted)) ?? 0
     signal.throwIfAborted()
+    await onCounted?.(bulk.stateCounts)
     const save = (checkpoint: BulkCheckpoint): unknown => onProgress?.(toResult(checkpoint))
     return toResult(await bulk.run({ total }, { mark: nonce(context.random), isContinued: false, signal, save }))
   }

@@ -8,7 +8,7 @@
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import { EVENTS_QUEUE } from '../../core/event-names.ts'
-import type { JobRecord } from '../../core/job.ts'
+import type { JobRecord, JobState } from '../../core/job.ts'
 import { sharedReplayId } from '../../core/replay-id.ts'
 import { parseInstant } from '../../core/time/instant.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
@@ -25,6 +25,8 @@ const BATCH_MS = 1_000
 const CONCURRENCY = 25
 const ERRORS_MAX = 10
 
+export type StateCounts = Partial<Record<JobState, number>>
+
 interface Batch {
   readonly jobs: readonly JobRecord[]
   readonly cursor: string | null
@@ -35,6 +37,9 @@ const isWaitOrTimer = ({ state, leaseEpoch, entity, queue }: JobRecord): boolean
   state === 'scheduled' && (leaseEpoch !== null || entity !== undefined || queue === EVENTS_QUEUE)
 
 export class BulkRun implements BulkRunner {
+  /** Filled by `count`: the jobs that the action would change, by state. */
+  readonly stateCounts: StateCounts = {}
+
   constructor(
     private readonly task: BulkTask,
     private readonly client: ClientMethods,
@@ -88,6 +93,8 @@ export class BulkRun implements BulkRunner {
     do {
       const batch: Batch = await this.#nextBatch(cursor)
       total += batch.jobs.length
+      for (const job of batch.jobs)
+        if (!this.#isSkipped(job)) this.stateCounts[job.state] = (this.stateCounts[job.state] ?? 0) + 1
       cursor = batch.cursor
     } while (cursor !== null && hasTimeLeft())
     return cursor === null ? total : null
@@ -138,10 +145,14 @@ export class BulkRun implements BulkRunner {
     return outcomes
   }
 
+  #isSkipped(job: JobRecord): boolean {
+    return this.task.keepsWaits === true && isWaitOrTimer(job)
+  }
+
   async #change(job: JobRecord): Promise<Outcome> {
     const { id } = job
     const { action, dryRun, keepsWaits } = this.task
-    if (keepsWaits && isWaitOrTimer(job)) return 'skipped'
+    if (this.#isSkipped(job)) return 'skipped'
     if (dryRun) return 'done'
     try {
       if (keepsWaits) {
