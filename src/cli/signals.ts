@@ -54,3 +54,19 @@ export async function withSignals<T>(work: (signals: CaughtSignals) => Promise<T
     if (!stop.aborted) for (const signal of SIGNALS) process.off(signal, listener)
   }
 }
+
+/**
+ * Lets `work` stop at a safe point, and raises the signal again when the process exits. A shell continues its loop or
+ * script after Ctrl-C unless the command died of the signal.
+ */
+export async function withDeferredSignal<T>(work: (stop: AbortSignal) => Promise<T>): Promise<T> {
+  const raiseAtExit = (signal: NodeJS.Signals): void => {
+    process.once('exit', () => process.removeAllListeners(signal).kill(process.pid, signal))
+  }
+  for (const signal of SIGNALS) process.once(signal, raiseAtExit)
+  try {
+    return await withSignals(({ stop }) => work(stop))
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, raiseAtExit)
+  }
+}

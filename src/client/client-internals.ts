@@ -1,11 +1,13 @@
-/** Gives the importer, the Nest module and the entity commands access to the private parts of a client. */
+/** Gives the CLI and the integrations access to the private parts of a client. */
 import { HoldfastError } from '../core/errors.ts'
 import type { Engine } from '../worker/engine.ts'
 import type { DefinitionContext } from './jobs/enqueue.ts'
+import type { JobOperations } from './jobs/job-operations.ts'
 
 export interface ClientInternals {
   readonly engine: Engine
   readonly definition: DefinitionContext
+  readonly jobs: Pick<JobOperations, 'enqueueMany'>
   /** Closing these ends the viewers of live output, progress and entity states with CLOSED. */
   readonly outputs: { close(): void }
   readonly feeds: { close(): void }

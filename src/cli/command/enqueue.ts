@@ -1,7 +1,7 @@
 /** `holdfast enqueue TYPE JSON` enqueues one job, and `holdfast enqueue TYPE --jsonl FILE` one for each line. */
 
 import { mayRun } from '../../core/worker-handlers.ts'
-import type { EnqueueOptions, Holdfast } from '../../index.ts'
+import type { EnqueueOptions, Holdfast, JobHandle } from '../../index.ts'
 import { type Command, type CommandContext, withStore } from '../command.ts'
 import {
   defined,
@@ -51,7 +51,10 @@ export const enqueueCommand: Command = {
       type: 'string',
       meaning: 'with --topic, jobs with the same key run in order; otherwise an alias of --idempotency-key',
     },
-    'idempotency-key': { type: 'string', meaning: 'skip the enqueue if the queue still has a job with this key' },
+    'idempotency-key': {
+      type: 'string',
+      meaning: 'skip the enqueue if the queue still has a job with this key; with --jsonl, each line gets its own key',
+    },
     unique: { type: 'string', meaning: 'skip the enqueue if an unfinished job of this type has this key' },
     'unique-for': { type: 'string', meaning: 'with --unique, hold the key for this long instead: 1h' },
     debounce: {
@@ -107,20 +110,26 @@ export const enqueueCommand: Command = {
 async function enqueueFile(context: CommandContext, type: string, file: string): Promise<void> {
   requireUtf8Arguments(context)
   const options = toOptions(context.flags)
-  refuseSharedKey(options)
+  refuseSharedKey(context.flags)
   const lines = await readJsonLines(context, file)
-  const enqueueAll = async (store: Holdfast): Promise<readonly string[]> => {
-    const ids = await enqueueLines(context, store, {
+  const enqueueAll = async (store: Holdfast): Promise<readonly JobHandle[]> => {
+    const jobs = await enqueueLines(context, store, {
       type,
       lines,
       options: await resolveOptions(context, store, options),
     })
     const warning = await noWorkerWarning(store, type, options.topic ?? options.queue ?? 'default')
-    if (warning !== null && ids.length > 0) context.warn(warning)
-    return ids
+    if (warning !== null && jobs.some(({ deduplicated }) => !deduplicated)) context.warn(warning)
+    return jobs
   }
-  const ids = await withStore(context, enqueueAll, { mayCreate: options.topic === undefined })
-  context.output.result({ enqueued: ids.length, ids }, `${showNumber(ids.length)} enqueued`)
+  const jobs = await withStore(context, enqueueAll, { mayCreate: options.topic === undefined })
+  const skipped = jobs.filter(({ deduplicated }) => deduplicated).length
+  const enqueued = jobs.length - skipped
+  const hasKey = options.idempotencyKey !== undefined
+  context.output.result(
+    { enqueued, ...(hasKey && { skipped }), ids: jobs.map(({ id }) => id) },
+    `${showNumber(enqueued)} enqueued${hasKey ? `, ${showNumber(skipped)} skipped as already enqueued` : ''}`,
+  )
 }
 
 /** Checks the queue's name, and adds the parents, whose IDs may be abbreviated. */

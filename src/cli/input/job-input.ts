@@ -38,6 +38,7 @@ export async function readJson({ warn }: CommandContext, argument: string, subje
 export interface JsonLine {
   /** The file and the line number, for messages. */
   readonly location: string
+  readonly number: number
   readonly value: unknown
 }
 
@@ -54,7 +55,7 @@ export async function readJsonLines({ warn }: CommandContext, argument: string):
     const value = parseJson(line, location, (digits) => {
       bigInteger ??= `${location}: ${digits}`
     })
-    return { location, value }
+    return { location, number: index + 1, value }
   })
   // An exported array would silently become one job.
   if (lines.length === 1 && Array.isArray(lines[0]?.value))

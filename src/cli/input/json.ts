@@ -74,7 +74,7 @@ const pathText = (path: Path): string =>
   path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${part}`)).join('')
 
 /** Deeper than the library allows, so the library rejects anything beyond this depth. */
-const DEPTH_MAX = 100
+export const DEPTH_MAX = 100
 
 /** Called for each string that `maskUrls` has redacted. */
 type OnMasked = (location: string) => void

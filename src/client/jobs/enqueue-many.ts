@@ -17,12 +17,21 @@ import { BatchSizeGuard } from './bulk-limit.ts'
 import { type DefinitionContext, type EnqueueTarget, prepareJob, toTarget, validateJob } from './enqueue.ts'
 import { requireAccepted, withEntryIndex } from './enqueue-errors.ts'
 
+/** Follows the store calls of one `enqueueMany`. */
+export interface BatchObserver {
+  /** A rejection ends the call. The earlier batches remain stored. */
+  beforeBatch(size: number): Promise<void>
+  /** Called when the store has accepted the whole batch. */
+  afterBatch(): void
+}
+
 export interface EnqueueManyContext extends ParentsContext {
   readonly definition: DefinitionContext
   /** Rejects a batch if a topic job targets an ordinary queue, or an ordinary job targets a topic. */
   readonly checkTopics: (definitions: readonly JobDefinition[]) => Promise<void>
   readonly spans: SpanSwitch
   readonly callOrder: CallOrder
+  readonly observer?: BatchObserver
 }
 
 const REQUEST_KEYS = new Set(['job', 'input', 'options', 'as'])
@@ -103,16 +112,18 @@ function prepareAll(requests: readonly EnqueueRequest[], { definition: context }
 
 async function storeIndependentJobs(
   definitions: readonly JobDefinition[],
-  { backend }: EnqueueManyContext,
+  { backend, observer }: EnqueueManyContext,
   onLastCall: () => void,
 ): Promise<readonly EnqueueResult[]> {
   const allResults: EnqueueResult[] = []
   const size = backend.backend.limits.enqueueJobs
   for (const jobs of chunksOf(definitions, weightOf, { size })) {
+    if (observer !== undefined) await observer.beforeBatch(jobs.length)
     if (allResults.length + jobs.length === definitions.length) onLastCall()
     const { results } = await backend.ask('job.enqueue', { jobs, resend: false })
     allResults.push(...results)
     requireAccepted(allResults)
+    observer?.afterBatch()
   }
   return allResults
 }
@@ -198,11 +209,13 @@ async function storeStage(
   const allResults: EnqueueResult[] = []
   const size = context.backend.backend.limits.enqueueJobs
   for (const chunk of chunksOf(jobs, weightOf, { size })) {
+    if (context.observer !== undefined) await context.observer.beforeBatch(chunk.length)
     const { results } = await context.backend.ask('job.enqueue', { jobs: chunk, resend: context.resend ?? false })
     allResults.push(...results)
     if (results.some(({ outcome }) => outcome === 'refused'))
       await rollBack([...earlierResults.values(), ...allResults], debounced, context)
     requireAccepted(results)
+    context.observer?.afterBatch()
   }
   return allResults.map((result, index) => [jobs[index]?.id ?? '', result])
 }
