@@ -25,7 +25,7 @@ import { readStats } from './jobs/stats.ts'
 import { applyUpdates, logs, states } from './jobs/update.ts'
 import { readDemand } from './limits/demand.ts'
 import { changeKeys, listKeys } from './limits/keys.ts'
-import { changeNamedLimit, listNamedLimits } from './limits/named-limits.ts'
+import { changeNamedLimit, listNamedLimits, pruneNamedLimits } from './limits/named-limits.ts'
 import { policy, readRestrictions } from './limits/policy.ts'
 import { readLiveOutput } from './live-output/read-output.ts'
 import { markClock, repairTimes } from './maintenance/clock.ts'
@@ -189,8 +189,10 @@ export class RedisStore {
     'queue.purge': (request) => purge(this.session, request, this.onRemoved),
     'store.maintain': async (request) => {
       const reply = await maintain(this.context, request, this.trim)
+      // Job maintenance must succeed even if the limits are unreadable.
+      if (reply.more || (await pruneNamedLimits(this.session).catch(() => false))) return { ...reply, more: true }
       // The feed is pruned last, so that a problem with a stream cannot block job maintenance.
-      return reply.more ? reply : { ...reply, more: await this.streams.pruneFeed() }
+      return { ...reply, more: await this.streams.pruneFeed() }
     },
     'value.scan': (request) => scanValues(this.context, request),
     'value.swap': (request) => swapValue(this.context, this.outbox, request),
