@@ -30,6 +30,6 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
   {
     seed: 507,
     file: 'test/unit/simulation/simulation.test.ts',
-    bug: 'explain omitted a key pause from before the queue became a topic',
+    bug: 'the memory store applied a key pause from before the queue became a topic',
   },
 ]

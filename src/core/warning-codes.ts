@@ -706,6 +706,12 @@ export const WARNINGS = {
     advice: 'Cancel the job, and invoke between topics in one direction only',
     repeat: RATE_LIMITED,
   },
+  TOPIC_DROPS_KEY_SETTINGS: {
+    action: 'configure',
+    meaning: 'A queue became a topic, so its `fair`, `ratePerKey`, key policies and key pauses no longer apply',
+    advice: 'Limit or pause the whole topic, or use an ordinary queue',
+    repeat: EVERY_TIME,
+  },
   TOPIC_NOT_EMPTY: {
     action: 'watch',
     meaning: '`runUntilEmpty` returned while topic jobs wait for a job of another worker',

@@ -85,9 +85,7 @@ async function setPaused(context: Context, { queue, key, change }: PauseRequest)
   if (key === undefined) await context.backend.ask('queue.policy', { changes: [{ queue, ...change }] })
   else {
     const fix = 'A paused key would block its whole partition. Pause the topic instead'
-    // The memory store still applies a pause from before the queue became a topic, so it must be possible to end it.
-    if (change.paused === true || context.backend.backend.name !== 'memory')
-      await requireKeySupport(context, queue, { field: 'key', feature: 'pausing a key', fix })
+    await requireKeySupport(context, queue, { field: 'key', feature: 'pausing a key', fix })
     await context.backend.ask('key.change', { queue, changes: [{ key, ...change }] })
   }
   if (change.paused === true) recallJobs(context, queue, 'paused', key)

@@ -254,7 +254,7 @@ function stateBlockers(job: JobRecord, context: ExplainContext): readonly Blocke
         ...headBlockers(context),
         // Limits and slots do not matter until the job is the head of its partition.
         ...(context.head === undefined ? limitBlockers(job, context.limits) : []),
-        ...(context.head === undefined ? keyRateBlockers(job, context) : []),
+        ...keyRateBlockers(job, context),
         ...problemBlockers(job, context),
         ...(context.head === undefined ? backlogBlockers(job, context) : []),
       ]

@@ -240,12 +240,10 @@ async function readPolicy(
   return { ...pauseState, limits: { maxInFlight, inFlight, rate, throttledInMs, ...keyLimit } }
 }
 
-/** Returns null if no key setting can block the job. */
+/** Returns null if no key setting can block the job. Topics ignore key settings. */
 async function readKeyUsage(job: ReadyJob, backend: BackendActor): Promise<KeyUsage | null> {
   const { queue, concurrencyKey, partition, state } = job
-  if (concurrencyKey === null || state === 'running' || state === 'waiting') return null
-  // Topics reject key settings. Only the memory store still applies those from before the queue became a topic.
-  if (partition !== null && backend.backend.name !== 'memory') return null
+  if (concurrencyKey === null || partition !== null || state === 'running' || state === 'waiting') return null
   const { keys } = await backend.ask('key.list', { queue, keys: [concurrencyKey], limit: 1, cursor: null })
   return keys[0] ?? null
 }

@@ -20,6 +20,7 @@ import {
   sendAck,
 } from '../../support/protocol.ts'
 import type { Harness, SuiteContext } from '../../support/suites/harness.ts'
+import { captureWarnings } from '../../support/warnings.ts'
 
 interface Order {
   readonly customer: string
@@ -246,17 +247,35 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       }
     })
 
-    it('runs or explains a job whose key was paused before its queue became a topic', async () => {
-      const before = await harness().connect()
-      await before.setPolicy('orders', { maxPerKey: 1 })
-      await before.pause('orders', { key: 'tenant' })
-      const hf = await harness().connect({ topics })
-      const { id } = await hf.enqueue(order, { customer: a, n: 1 }, { concurrencyKey: 'tenant' })
-      const isPaused = (await hf.explain(id))?.blockers.some(({ kind }) => kind === 'key_paused')
-      expect(await starts(hf)).toEqual(isPaused ? [] : [`${a} 1`])
-      if (isPaused) await hf.resume('orders', { key: 'tenant' })
-      await starts(hf)
-      expect(await hf.get(id)).toMatchObject({ state: 'completed' })
+    const [key, hourly] = ['tenant', { limit: 1, per: '1h' } as const]
+    it.each<[string, string, (hf: Holdfast) => Promise<void>]>([
+      ['a key pause', 'key pauses', (hf) => hf.pause('orders', { key })],
+      ['a lower key limit', 'key policies', (hf) => hf.setKeyPolicy('orders', key, { maxInFlight: 1 })],
+      ['a higher key limit', 'key policies', (hf) => hf.setKeyPolicy('orders', key, { maxInFlight: 3 })],
+      ['a key rate', 'key policies', (hf) => hf.setKeyPolicy('orders', key, { rate: hourly })],
+      ['ratePerKey', 'ratePerKey', (hf) => hf.setPolicy('orders', { ratePerKey: hourly })],
+      ['fairness', 'fair', (hf) => hf.setPolicy('orders', { fair: true })],
+    ])('drops %s with one warning when a queue becomes a topic, and keeps maxPerKey', async (_, setting, apply) => {
+      const { logger, withCode } = captureWarnings()
+      const [before, raw] = [await harness().connect(), await harness().raw()]
+      for (const queue of ['orders', 'plain']) await before.setPolicy(queue, { maxPerKey: 2 })
+      await apply(before)
+      await harness().connect({ topics: { ...topics, plain: { partitions: 1 } }, logger })
+      const hf = await harness().connect({ topics, logger })
+      expect(withCode('TOPIC_DROPS_KEY_SETTINGS')).toMatchObject([{ queue: 'orders', settings: [setting] }])
+
+      const enqueue = (customer: string) => hf.enqueue(order, { customer, n: 1 }, { concurrencyKey: key })
+      const [{ id }] = [await enqueue(a), await enqueue(b), await enqueue(keyIn(2))]
+      await hf.maintain()
+      expect((await hf.explain(id))?.blockers.filter(({ kind }) => kind.startsWith('key_'))).toEqual([])
+      expect(await codeOf(hf.resume('orders', { key }))).toBe('INVALID_ARGUMENT')
+      // The dashboard reports a paused key only if it has waiting jobs.
+      const { keys } = await raw.call('key.list', { queue: 'orders', keys: [key], limit: 1, cursor: null })
+      expect(keys).toMatchObject([{ waiting: 0 }])
+      const claimed = await heads(raw)
+      expect(claimed).toHaveLength(2)
+      for (const job of claimed) await sendAck(raw, complete(job))
+      expect(await starts(hf)).toHaveLength(1)
     })
 
     it('eventually dead-letters a head that no worker can handle, and starts the next job', async () => {

@@ -490,17 +490,22 @@ export class System {
     }
     const hasEnoughSlots = scenario.jobs.length <= Math.min(...scenario.slots)
     const pausesJobs = scenario.features.jobs.some(({ postponement }) => (postponement?.scope ?? 'job') !== 'job')
+    // A topic ignores the key settings that its queue had before.
+    const { limits: planned, topic } = scenario
+    const limits =
+      planned !== null && planned.queue === topic?.queue ? { ...planned, ratePerKey: null, keys: [] } : planned
+    const applied = facts.filter(
+      (fact) => fact.kind !== 'policy' || fact.key === undefined || fact.queue !== topic?.queue,
+    )
     const violations = [
       ...this.violations,
-      ...checkSafety(run, concurrencyKeyOf),
+      ...checkSafety({ ...run, facts: applied }, concurrencyKeyOf),
       ...checkUnique(run),
       ...checkUpdates(run),
       ...checkPostponements(run, (ref) => this.certainPostponementOf(ref), scenario.topic?.queue),
       ...checkNoneLost(run),
       ...checkLiveness(run, deadline),
-      ...(scenario.limits === null
-        ? []
-        : [...checkLimits(run, scenario.limits), ...checkRatePerKey(run, scenario.limits)]),
+      ...(limits === null ? [] : [...checkLimits(run, limits), ...checkRatePerKey(run, limits)]),
       ...(scenario.topic === null ? [] : checkOrder(run, scenario.topic)),
       ...(scenario.weather === 'cuts' ? checkNoneOrphaned(run) : []),
       ...(scenario.weather === 'blocks' ? checkNoneTaken(run, (id) => this.isTimed(id)) : []),

@@ -114,11 +114,11 @@ export class WaitingRules {
     const queues = [...new Set(due.map(({ queue }) => queue))]
     const { policies, usage } = store.read('queue.policy', { changes: [], usage: queues })
     const { topics } = store.read('topic.describe', { changes: [], backlogs: queues })
-    return ({ id, queue, concurrencyKey }) => {
+    return ({ id, queue, concurrencyKey, partition }) => {
       const policy = policies.find((each) => each.queue === queue)
       const inQueue = running.filter((each) => each.queue === queue)
       const withKey = inQueue.filter((each) => concurrencyKey !== null && each.concurrencyKey === concurrencyKey)
-      const keys = concurrencyKey === null ? [] : [concurrencyKey]
+      const keys = concurrencyKey === null || partition !== null ? [] : [concurrencyKey]
       const [key] = keys.length === 0 ? [] : store.read('key.list', { queue, keys, limit: 1, cursor: null }).keys
       const topic = topics.find((each) => each.topic === queue)
       const isBehind = topic !== undefined && isBehindHead(id, topic)

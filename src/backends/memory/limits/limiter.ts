@@ -203,10 +203,13 @@ export class Limiter {
   }
 
   /** If the job's key is blocked, this also records when to check the key again. */
-  private mayStart(row: JobRow, { runningByKey, now }: ClaimState): boolean {
+  private mayStart(row: JobRow, { ready, runningByKey, now }: ClaimState): boolean {
     const key = keyOf(row)
     if (key === NO_KEY) return true
-    const block = this.keys.blockOf(key, runningByKey.get(key) ?? 0, now)
+    const running = runningByKey.get(key) ?? 0
+    // A topic ignores any other key settings that remain from its time as an ordinary queue.
+    if (ready.preservesOrder === true) return running < (this.limits.maxPerKey ?? Number.POSITIVE_INFINITY)
+    const block = this.keys.blockOf(key, running, now)
     if (block.blockedBy !== null) this.blocked.add(key, block, now)
     return block.blockedBy === null
   }
