@@ -320,6 +320,13 @@ describe('the warning table', () => {
   })
 })
 
+test('the engine adapts to the traits of a store, and never to its name', () => {
+  // The CLI has commands and advice for specific servers. A dialect describes the application's own transaction.
+  const engine = source.filter((file) => /^src\/(?!backends|cli\/)/.test(file))
+  const comparesName = /(?<!dialect) [!=]== '(redis|postgres|sqlite)'|\b(name|store) [!=]== 'memory'/
+  expect(engine.flatMap(codeLines).filter((line) => comparesName.test(line))).toEqual([])
+})
+
 test('each guard marker occurs once and has one mutant that can be planted', () => {
   expect(findProblems(MUTANTS)).toEqual([])
 })

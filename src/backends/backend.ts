@@ -16,7 +16,7 @@ import type { Mover } from './mover.ts'
 import type { MessageType, Reply, Request } from './protocol/index.ts'
 import type { TransactionalEnqueue } from './transactional.ts'
 
-/** The maximum batch sizes of one call. The backend actor splits larger batches. */
+/** The batch sizes above which the backend actor splits a call, and the traits to which the engine adapts. */
 export interface BackendLimits {
   readonly enqueueJobs: number
   readonly acksPerCall: number
@@ -29,6 +29,12 @@ export interface BackendLimits {
   readonly isSharded?: boolean
   /** Set if each queue of a claim costs a call. The store then supports `Claim.scan`. */
   readonly scansBesideClaims?: boolean
+  /** Set if an open transaction locks only its own rows. The store then supports `locksOf` in `job.states`. */
+  readonly hasRowLocks?: boolean
+  /** Set if the store supports `memoryOf` in `store.health`. */
+  readonly measuresMemory?: boolean
+  /** Set if the store has no limit on its space that workers could check. */
+  readonly isUnbounded?: boolean
 }
 
 /** Called when a queue may have ready jobs. `null` means any queue. This is only a hint. */

@@ -102,7 +102,10 @@ export const dataSourceOf = (
     const { bytes } = (await backend.ask('store.health', { size: true })).details
     return typeof bytes === 'number' ? bytes : null
   },
-  queueMemory: async (memoryOf) => (await backend.ask('store.health', { memoryOf })).memory?.queues[0] ?? null,
+  queueMemory: async (memoryOf) => {
+    if (!backend.backend.limits.measuresMemory) return null
+    return (await backend.ask('store.health', { memoryOf })).memory?.queues[0] ?? null
+  },
   storeFindings: () => withLimitFindings(readStoreFindings(backend), { backend, clock, ...resuming }),
   explainReader: { backend, toRecord },
   unresolved: (deadLetters) => readUnresolved(deadLetters, backend, clock.now()),

@@ -137,7 +137,7 @@ export class BackendActor {
     this.enqueues = this.enqueueSender()
     const { clock, timers } = options
     const onLocked = (request: Enqueue): void => warnOfLockedKey(request, this.warn)
-    const hasRowLocks = options.backend.transactional?.dialect === 'postgres'
+    const { hasRowLocks = false } = options.backend.limits
     const locks = hasRowLocks ? { clock, timers, keysOf: orderKeys, onLocked } : undefined
     this.keyedEnqueues = this.enqueueSender(locks)
     this.debouncedEnqueues = this.enqueueSender(locks, 1)

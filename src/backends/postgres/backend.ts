@@ -102,6 +102,7 @@ export class PostgresBackend implements Backend {
     claimJobs: 1_000,
     prefetchJobs: 1_000,
     hasCostlyCalls: true,
+    hasRowLocks: true,
   }
   private readonly plans: Planned
   private readonly earlyNotifications: EarlyNotifications

@@ -85,6 +85,7 @@ export class RedisBackend implements Backend {
     claimJobs: BATCH.claimJobs,
     isSharded: false,
     scansBesideClaims: true,
+    measuresMemory: true,
   }
   private isClosed = false
 

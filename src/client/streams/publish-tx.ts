@@ -83,8 +83,8 @@ async function publishAsync(
     const probing = caller.probe()
     if (probing !== null) await probing
     let positions = await awaitSteps(store.publish(sent), caller.execute)
-    if (positions === null && store.dialect === 'postgres') {
-      // On PostgreSQL, creating the stream does not wait for the caller's transaction. That transaction sees the new
+    if (positions === null && backend.backend.limits.hasRowLocks) {
+      // With row locks, creating the stream does not wait for the caller's transaction. That transaction sees the new
       // stream unless it uses a stricter isolation level.
       await prepared.log.reopen()
       positions = await awaitSteps(store.publish(sent), caller.execute)

@@ -187,10 +187,9 @@ export class DashboardCache {
     return (await this.policies.latest()).value
   }
 
-  /** Returns null if the store is not Redis, or denies the commands. */
+  /** Returns null if the store does not measure its memory, or denies the commands. */
   async memoryOf(queue: string): Promise<QueueMemory | null> {
     const [source, queries] = [this.#source, this.#memoryByQueue]
-    if (source.store !== 'redis') return null
     const load = (): Promise<QueueMemory | null> => source.queueMemory(queue).catch(() => null)
     const query = queries.get(queue) ?? new SharedQuery(load, REFRESH_MS.memory, () => source.now())
     queries.set(queue, query)

@@ -142,7 +142,7 @@ async function readContext(
     job.state === 'waiting' ? orNull(readSequencePosition(job, backend)) : null,
     orNull(readMismatch(job, backend)),
     levels === SUB_JOB_LEVELS ? readWarnings(job, backend) : [],
-    backend.backend.name === 'postgres' ? orNull(backend.ask('job.states', { ids: [], locksOf: job.id })) : null,
+    backend.backend.limits.hasRowLocks ? orNull(backend.ask('job.states', { ids: [], locksOf: job.id })) : null,
   ])
   const owner = workerList?.workers.find(({ id }) => id === job.workerId)
   const running = runningSteps(job, owner, workerList?.nowMs ?? nowMs)
