@@ -70,7 +70,7 @@ function concurrencyKeyTests(harness: SuiteContext['harness']): void {
   })
 }
 
-export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
+export function jobClaimSuite({ harness, capabilities, column }: SuiteContext): void {
   const raws = (count: number) => Promise.all(Array.from({ length: count }, () => harness().raw()))
 
   describe('the concurrency key of a claimed job', () => concurrencyKeyTests(harness))
@@ -164,8 +164,9 @@ export function jobClaimSuite({ harness, capabilities }: SuiteContext): void {
         const two = await claimResultOf(raw, { queues: [queue], limit: 9, bytes: 350_000 })
         const one = await claimResultOf(raw, { queues: [queue], limit: 1, bytes: 1 })
         const rest = await claimResultOf(raw, { queues: [queue], limit: 9 })
-        // A store may check the byte limit only every four jobs.
-        expect([queue, two.jobs.length >= 1 && two.jobs.length <= 4, two.more]).toEqual([queue, true, true])
+        // Redis, and SQLite in a queue without limits, check the byte limit only every four jobs.
+        const count = column === 'redis' || (column === 'sqlite' && queue === 'plain') ? 4 : 2
+        expect([queue, two.jobs.length, two.more]).toEqual([queue, count, true])
         expect(one.jobs).toHaveLength(1)
         expect(two.jobs.length + 1 + rest.jobs.length).toBe(9)
       }

@@ -88,7 +88,33 @@ const REQUESTS: Readonly<Record<JobState, readonly ((raw: Backend, ref: LeaseRef
   dlq: [(raw, ref) => sendAck(raw, dead(ref))],
 }
 
-const REFUSALS: readonly unknown[] = ['leaseLost', 'alreadyApplied', 'invalid_state', 'already_terminal', 0]
+/** The acks that can lead to each state. With the job's last token, a store takes them for resends. */
+const LOOKS_RESENT: Readonly<Record<JobState, readonly string[]>> = {
+  waiting: [],
+  scheduled: [],
+  queued: ['release', 'retry'],
+  running: [],
+  retry_wait: ['retry'],
+  completed: ['complete'],
+  cancelled: ['cancel', 'release', 'retry'],
+  dlq: ['dead'],
+}
+
+/** The replies to the `REQUESTS` of an illegal transition, in order. */
+function refusalsOf(from: JobState, to: JobState): readonly unknown[] {
+  const ack = (name: string) => (LOOKS_RESENT[from].includes(name) ? 'alreadyApplied' : 'leaseLost')
+  return {
+    waiting: [],
+    // A resent enqueue returns the job's current state.
+    scheduled: [from],
+    queued: [ack('release'), 'invalid_state', 'leaseLost'],
+    running: [0],
+    retry_wait: [ack('retry')],
+    completed: [ack('complete')],
+    cancelled: [ack('cancel'), 'already_terminal'],
+    dlq: [ack('dead')],
+  }[to]
+}
 
 export function lifecycleSuite({ harness }: SuiteContext): void {
   describe('lifecycle', () => {
@@ -116,8 +142,9 @@ export function lifecycleSuite({ harness }: SuiteContext): void {
         const lease = await inState(raw, state)
         const before = await picture(raw, lease.id)
         await harness().advance(60_000)
-        for (const make of Object.values(ACKS)) {
-          expect(['leaseLost', 'alreadyApplied']).toContain(await sendAck(raw, make(lease)))
+        for (const [name, make] of Object.entries(ACKS)) {
+          const isResend = LOOKS_RESENT[state].includes(name)
+          expect(await sendAck(raw, make(lease))).toBe(isResend ? 'alreadyApplied' : 'leaseLost')
           expect(await sendAck(raw, make({ ...lease, token: FORGED }))).toBe('leaseLost')
         }
         expect(await renew(raw, lease)).toBe('leaseLost')
@@ -145,12 +172,11 @@ export function lifecycleSuite({ harness }: SuiteContext): void {
         const raw = await harness().raw()
         for (const to of JOB_STATES) {
           if (LEGAL[from].includes(to)) continue
-          for (const request of REQUESTS[to]) {
+          for (const [index, request] of REQUESTS[to].entries()) {
             const ref = await inState(raw, from)
             const before = await picture(raw, ref.id)
             const answer = await request(raw, ref)
-            // A resent enqueue returns the job's current state.
-            expect([to, ...REFUSALS, from]).toContain(answer)
+            expect([to, index, answer]).toEqual([to, index, refusalsOf(from, to)[index]])
             expect([from, to, await picture(raw, ref.id)]).toEqual([from, to, before])
           }
         }

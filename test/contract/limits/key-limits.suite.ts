@@ -478,12 +478,12 @@ function settingsTests({ harness, capabilities }: SuiteContext): void {
     expect(await policiesOf(raw)).toEqual([{ ...base, maxPerKey: 1 }])
   })
 
-  it('marks the list of a long backlog as partial or lists every key, and is exact once the queue is fair', async () => {
+  it('marks the list of a long backlog as partial, and is exact once the queue is fair', async () => {
     const raw = await harness().raw()
     const query = { queue: QUEUE, keys: null, limit: 100, cursor: null }
     await fill(raw, { a: 10_050, b: 1 })
     const plain = await raw.call('key.list', query)
-    expect(plain.isPartial || plain.keys.length === 2).toBe(true)
+    expect(plain.isPartial).toBe(true)
     await setPolicy(raw, { fair: true })
     expect((await raw.call('key.list', query)).isPartial).toBe(false)
     expect(await listKeys(raw)).toMatchObject([

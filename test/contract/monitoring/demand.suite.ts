@@ -11,7 +11,7 @@ import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const HOUR = 3_600_000
 
-export function demandSuite({ harness, capabilities }: SuiteContext): void {
+export function demandSuite({ harness, capabilities, column }: SuiteContext): void {
   let hf: Holdfast
   let raw: Backend
   beforeEach(async () => {
@@ -143,8 +143,9 @@ export function demandSuite({ harness, capabilities }: SuiteContext): void {
     await fill(1, { queue: 'next', after: [parent.id] })
     expect(await demand('next')).toBe(0)
     await sendAck(raw, complete(await claimOne(raw)))
-    // Some stores release the child with the ack.
-    expect((await demand()) + (await demand('next'))).toBe(1)
+    // The SQL stores release the child with the ack.
+    const isReleased = column === 'sqlite' || column === 'postgres'
+    expect([await demand(), await demand('next')]).toEqual(isReleased ? [0, 1] : [1, 0])
   })
 
   if (capabilities.transactionalEnqueue)

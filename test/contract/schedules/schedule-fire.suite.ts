@@ -16,7 +16,7 @@ const countOf = async (raw: Backend): Promise<number> => {
   return queues.reduce((sum, { counts }) => sum + (counts.queued ?? 0), 0)
 }
 
-export function scheduleFireSuite({ harness }: SuiteContext): void {
+export function scheduleFireSuite({ harness, column }: SuiteContext): void {
   it('creates 1,000 jobs when two clients fire the same 1,000 ticks', async () => {
     const raws = [await harness().raw(), await harness().raw()] as const
     const [raw] = raws
@@ -73,10 +73,12 @@ export function scheduleFireSuite({ harness }: SuiteContext): void {
     const tick = { id: 'b', from: null, to: recordOf('r1'), jobs }
     const statesOf = async () => (await raw.call('job.states', { ids: jobs.map(({ id }) => id) })).states
     const first = { id: 'a', from: null, to: recordOf('r1'), jobs: [jobOf('a', 1, { queue: 'mail' })] }
-    const [outcome, refused] = await changeSchedules(raw, first, tick)
-    expect([outcome, await countOf(raw)]).toEqual(['applied', refused === 'refused' ? 1 : 2])
+    // Redis cannot change a schedule and a queue atomically, so it accepts the tick and enqueues its jobs later.
+    const defersJobs = column === 'redis'
+    expect(await changeSchedules(raw, first, tick)).toEqual(['applied', defersJobs ? 'applied' : 'refused'])
+    expect(await countOf(raw)).toBe(defersJobs ? 2 : 1)
     await harness().advance(60 * SECOND)
-    if (refused === 'refused') {
+    if (!defersJobs) {
       expect(await statesOf()).toEqual([null, null])
       expect(await changeSchedules(raw, tick)).toEqual(['applied'])
     } else {

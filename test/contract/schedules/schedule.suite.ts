@@ -37,7 +37,7 @@ const jobsIn = async (raw: Backend): Promise<number> => {
   return queues.reduce((sum, { counts }) => sum + Object.values(counts).reduce((all, count) => all + count, 0), 0)
 }
 
-export function scheduleSuite({ harness }: SuiteContext): void {
+export function scheduleSuite({ harness, column }: SuiteContext): void {
   describe('schedule', () => {
     it('stores a record verbatim and replaces it only from the latest revision', async () => {
       const raw = await harness().raw()
@@ -113,11 +113,11 @@ export function scheduleSuite({ harness }: SuiteContext): void {
       const fired = { id: 'a', from: 'r1', to: recordOf('r2', null), jobs: [definition()] }
       const [outcome] = await change(raw, fired)
       const revision = (await list(raw)).schedules[0]?.revision
-      expect([outcome, revision, await jobsIn(raw)]).toEqual(
-        outcome === 'applied' ? ['applied', 'r2', 1] : ['refused', 'r1', 1],
-      )
+      // Redis cannot change a schedule and a queue atomically, so it accepts the tick and enqueues its jobs later.
+      const defersJobs = column === 'redis'
+      expect([outcome, revision, await jobsIn(raw)]).toEqual(defersJobs ? ['applied', 'r2', 1] : ['refused', 'r1', 1])
       await harness().advance(HOUR)
-      if (outcome === 'refused') expect(await change(raw, fired)).toEqual(['applied'])
+      if (!defersJobs) expect(await change(raw, fired)).toEqual(['applied'])
       // Listing due schedules also enqueues the deferred jobs.
       await list(raw, { due: true })
       expect(await jobsIn(raw)).toBe(2)

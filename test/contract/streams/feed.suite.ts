@@ -182,7 +182,8 @@ export function feedSuite({ harness }: SuiteContext): void {
     expect((await rejection(() => void hf.stream(FEED, { partitions: 1 }))).message).toContain('feed option of connect')
     const skip = jobs.consume('audit', () => {}, { onPoison: 'skip' })
     expect(await codeOf(skip)).toBe('INVALID_ARGUMENT')
-    for (const feed of [1, { keep: 'soon' }, { max: 0 }, { changes: 'none' }] as never[])
-      expect(await codeOf(harness().connect({ feed }))).toMatch(/^INVALID_(ARGUMENT|DURATION)$/)
+    for (const feed of [1, { max: 0 }, { changes: 'none' }] as never[])
+      expect(await codeOf(harness().connect({ feed }))).toBe('INVALID_ARGUMENT')
+    expect(await codeOf(harness().connect({ feed: { keep: 'soon' as never } }))).toBe('INVALID_DURATION')
   })
 }

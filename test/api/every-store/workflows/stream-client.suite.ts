@@ -267,6 +267,7 @@ export function streamClientSuite(context: SuiteContext): void {
     const seen: number[] = []
     await transact(async (transaction) => {
       const { offset } = await hf.publishTx(transaction, 'orders', 'created', { id: 2 })
+      expect(offset).toBe(context.column === 'postgres' ? null : 2)
       // If the open transaction does not block the stream, other clients can publish meanwhile.
       if (offset === null) await orders.publish('created', { id: 3 })
       seen.push(...idsOf(await orders.read()))
