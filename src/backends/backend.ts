@@ -33,8 +33,6 @@ export interface BackendLimits {
   readonly hasRowLocks?: boolean
   /** Set if the store supports `memoryOf` in `store.health`. */
   readonly measuresMemory?: boolean
-  /** Set if the store has no limit on its space that workers could check. */
-  readonly isUnbounded?: boolean
 }
 
 /** Called when a queue may have ready jobs. `null` means any queue. This is only a hint. */

@@ -50,7 +50,7 @@ export class MemoryBackend implements Backend {
   readonly name = 'memory'
   readonly capabilities = MEMORY_CAPABILITIES
   readonly transactional = null
-  readonly limits = { enqueueJobs: 10_000, acksPerCall: 10_000, claimJobs: 10_000, isUnbounded: true }
+  readonly limits = { enqueueJobs: 10_000, acksPerCall: 10_000, claimJobs: 10_000 }
   readonly onChange = neverChanges
   readonly keepLeases = noLeaseTracking
   private readonly shared: SharedStore

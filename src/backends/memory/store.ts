@@ -223,7 +223,7 @@ export class MemoryStore {
     'stream.prune': (request) => this.streams.prune(request, this.clock.now()),
     'store.health': ({ rights = false, inspect = false }) => ({
       nowMs: this.clock.now(),
-      ...(inspect && { condition: this.inspect(this.clock.now()) }),
+      ...(inspect && { condition: inspect === 'space' ? {} : this.inspect(this.clock.now()) }),
       details: { jobs: this.jobs.size, ...(rights ? { missingRights: '' } : {}) },
     }),
   } satisfies SyncBackendHandlers

@@ -140,7 +140,6 @@ export function clockSkewFindings(aheadMs: number, latencyMs: number): readonly 
 
 /** A full Redis accepts every call of a worker, so no failed call would put the problem in the worker's log. */
 export async function warnOfFullStore(backend: BackendActor, warn: Warn): Promise<void> {
-  if (backend.backend.limits.isUnbounded) return
   for (const { kind, text, advice } of await readStoreFindings(backend, INSPECTION_MS, 'space')) {
     if (kind === 'store_full') warn({ code: 'STORE_FULL', advice }, text)
     if (kind === 'store_nearly_full') warn({ code: 'STORE_NEARLY_FULL', advice }, text)
