@@ -7,6 +7,7 @@ import { PRELOAD_REPORT_MS } from '../src/core/node-flags.ts'
 import type { CrashMessage } from './member-protocol.ts'
 
 type UncaughtEvent = 'uncaughtException' | 'unhandledRejection'
+type Emit = (event: string, ...args: unknown[]) => boolean
 
 // Captured before any handler module loads, because a module may replace `process.exit`.
 const exit = process.exit.bind(process)
@@ -23,7 +24,9 @@ export class UncaughtErrors {
     uncaughtException: listenersOf('uncaughtException'),
     unhandledRejection: listenersOf('unhandledRejection'),
   }
-  readonly #emit = process.emit.bind(process) as (event: string, ...args: unknown[]) => boolean
+  readonly #interceptors = new WeakSet<Emit>()
+  /** A replacement of `process.emit` may call an earlier interceptor. */
+  #isIntercepting = false
   readonly #post: (message: CrashMessage) => void
   readonly #fatalListener: unknown
 
@@ -32,29 +35,47 @@ export class UncaughtErrors {
     this.#post = post
     this.#fatalListener = fatalListener
     if (Object.values(this.#preloaded).flat().length === 0) return
-    process.emit = ((event: string, ...args: unknown[]): boolean => {
-      if (this.isEnabled && event === 'unhandledRejection') return this.#onRejection(args)
-      if (this.isEnabled && event === 'uncaughtException') return this.#onException(args)
-      return this.#emit(event, ...args)
-    }) as typeof process.emit
+    // Packages such as signal-exit replace `process.emit`, and may call a version that they saved in a preload.
+    let emit = this.#intercept(process.emit as Emit)
+    const set = (replacement: Emit): void => {
+      emit = this.#intercept(replacement)
+    }
+    Object.defineProperty(process, 'emit', { configurable: true, get: () => emit, set })
+  }
+
+  #intercept(emit: Emit): Emit {
+    if (this.#interceptors.has(emit)) return emit
+    const interceptor: Emit = (event, ...args) => {
+      const notify = (): boolean => emit.call(process, event, ...args)
+      if (!this.isEnabled || this.#isIntercepting || !Object.hasOwn(this.#preloaded, event)) return notify()
+      this.#isIntercepting = true
+      try {
+        return event === 'unhandledRejection' ? this.#onRejection(notify) : this.#onException(notify, args)
+      } finally {
+        this.#isIntercepting = false
+      }
+    }
+    this.#interceptors.add(interceptor)
+    return interceptor
   }
 
   /** If this returns false, Node follows `--unhandled-rejections`, and by default raises an uncaught exception. */
-  #onRejection(args: unknown[]): boolean {
+  #onRejection(notify: () => boolean): boolean {
     const isHandled = this.#addedListeners('unhandledRejection').length > 0
-    this.#emit('unhandledRejection', ...args)
+    notify()
     return isHandled
   }
 
-  #onException(args: unknown[]): boolean {
-    const [error, origin] = args
+  #onException(notify: () => boolean, [error, origin]: unknown[]): boolean {
     const added = this.#addedListeners('uncaughtException')
     const isFatal = added.length === 0 || added.includes(this.#fatalListener)
     const isReportedAsRejection = origin === 'unhandledRejection' && this.#preloaded.unhandledRejection.length > 0
+    // No listener can keep a process alive after an exception, and its handler must not get more time for side effects.
+    if (added.includes(this.#fatalListener) && !isReportedAsRejection) return notify()
     if (isFatal && (isReportedAsRejection || this.#preloaded.uncaughtException.length > 0)) this.#crash(error)
     // A preload that listens to both events would report the error twice.
     if (isReportedAsRejection && added.every((listener) => listener === this.#fatalListener)) return true
-    return this.#emit('uncaughtException', ...args) || this.isCrashing
+    return notify() || this.isCrashing
   }
 
   /** Omits each listener of a preload only once, because a handler may add the same function, such as `console.error`. */

@@ -16,7 +16,7 @@ beforeAll(() => {
 })
 
 /** The report is asynchronous, so an immediate exit would lose it. */
-const TRACKER = `globalThis.report = (error) => setTimeout(() => require('node:fs').appendFileSync('reports', error.message + ' '), 20)
+const TRACKER = `globalThis.report = (error) => setTimeout(() => require('node:fs').appendFileSync('reports', error.message + ' '), globalThis.reportMs ?? 20)
   process.on('uncaughtException', report).on('unhandledRejection', report)`
 
 const MAIN = `import { connect, defineJob, inThread, retry } from 'holdfast'
@@ -52,16 +52,28 @@ const handlerWith = (fault: string, after = ''): string =>
   `export default () => new Promise((resolve) => setImmediate(() => { setImmediate(() => { ${after} }); ${fault} }))`
 
 it.concurrent.each([
-  ['an exception, with --import', handlerWith(THROW), [IMPORT], ''],
   ['a rejection, with NODE_OPTIONS', handlerWith(REJECT), [], REQUIRE],
   ['a rejection in a handler that still returns, with --require', handlerWith(REJECT, 'resolve()'), [REQUIRE], ''],
 ])('fails the attempt, and lets the preload report once, after %s', async (_name, job, flags, nodeOptions) => {
   expect(await run(job, flags, nodeOptions)).toEqual({ outcomes: [crashed, crashed], reports: 'boom boom' })
 })
 
+it.concurrent('fails the attempt after an exception, and ends a process without waiting for the report', async () => {
+  const job = `globalThis.reportMs = 500; ${handlerWith(THROW)}`
+  expect(await run(job)).toEqual({ outcomes: [crashed, crashed], reports: 'boom' })
+})
+
+it.concurrent.each([
+  ['the original', 'Object.getPrototypeOf(process).emit'],
+  ['the current one', 'process.emit'],
+])('fails the attempt if a package replaces process.emit, and calls %s', async (_name, saved) => {
+  const job = `const emit = ${saved}; process.emit = (...args) => emit.apply(process, args); ${handlerWith(REJECT)}`
+  expect(await run(job)).toEqual({ outcomes: [crashed, crashed], reports: 'boom boom' })
+})
+
 it.concurrent('kills a handler that blocks its event loop after the error', async () => {
   const block = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)'
-  expect((await run(handlerWith(THROW, block))).outcomes).toEqual([crashed, crashed])
+  expect((await run(handlerWith(REJECT, block))).outcomes).toEqual([crashed, crashed])
 })
 
 it.concurrent.each([
