@@ -1,8 +1,9 @@
 /** Commands for the whole store: `maintain` and `migrate`. `bench` only points to the repository. */
-import { LIMITS, parseInteger, parseQueueName } from '../../core/options/config.ts'
-import { migrate, type RetentionOptions } from '../../index.ts'
+
+import { type Holdfast, type Maintained, migrate, type RetentionOptions } from '../../index.ts'
 import { type Command, storeUrl, withStore, wrapOpenErrors } from '../command.ts'
 import { defined, type FlagValues, listFlag, nameFlag, numberFlag, textFlag, UsageError } from '../input/arguments.ts'
+import { findQueue } from '../input/find-queue.ts'
 import { maskStoreUrl } from '../output/text.ts'
 
 const MAINTENANCE_LABELS: Readonly<Record<string, string>> = {
@@ -21,10 +22,12 @@ function retentionFlags(flags: FlagValues, queues: readonly string[]): Retention
     const count = numberFlag(flags, name)
     if (count === undefined) return []
     if (queues.length === 0) throw new UsageError(`--${name} needs --queue, which names the queues that are your own`)
-    return [[state, { count: parseInteger(count, `--${name}`, 0, LIMITS.keepCount) }]]
+    if (!Number.isInteger(count) || count < 0)
+      throw new UsageError(`--${name}: expected a number of jobs; got ${count}`)
+    return [[state, { count }]]
   })
   return {
-    queues: Object.fromEntries(queues.map((queue) => [parseQueueName(queue, '--queue'), Object.fromEntries(counts)])),
+    queues: Object.fromEntries(queues.map((queue) => [queue, Object.fromEntries(counts)])),
   }
 }
 
@@ -45,7 +48,12 @@ export const maintainCommand: Command = {
   async run(context) {
     const queues = listFlag(context.flags, 'queue')
     const connect = { retention: retentionFlags(context.flags, queues ?? []) }
-    const counts = await withStore(context, (store) => store.maintain({ queues }), { connect })
+    const maintain = async (store: Holdfast): Promise<Maintained> => {
+      // Reports a mistyped name.
+      for (const queue of queues ?? []) await findQueue(context, store, queue)
+      return store.maintain({ queues })
+    }
+    const counts = await withStore(context, maintain, { connect })
     context.output.result(counts, () => {
       context.output.fields(
         Object.entries(counts).map(([name, count]) => [MAINTENANCE_LABELS[name] ?? name, String(count)]),

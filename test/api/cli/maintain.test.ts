@@ -20,6 +20,7 @@ test('applies a valid count, and only to the named queues', async () => {
       code: 2,
       stderr: expect.stringContaining('--max-cancelled'),
     })
+  expect((await maintain('--queue', 'othr')).stderr).toContain('did you mean other?')
   expect(await maintain('--queue', 'a,b', '--queue', 'c', '--max-cancelled', '1')).toMatchObject({ code: 0 })
   expect(await Promise.all(queues.map((queue) => hf.count({ queue })))).toEqual([1, 1, 1, 2])
 })
