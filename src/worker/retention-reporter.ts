@@ -2,30 +2,36 @@
  * Records the worker's retention for each of its queues and job types, at its start and then once an hour. The store
  * applies it when another process finishes such a job. Heartbeats cannot carry it, because they omit some types.
  */
-import type { WorkerService } from '../actors/worker-service.ts'
-import { OWNER_REFRESH_MS, type RetentionOwner } from '../backends/protocol/index.ts'
-import { succeedsWithin } from '../core/clock.ts'
+import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
+import { OTHER_TYPES, OWNER_REFRESH_MS, type QueueType, type RetentionOwner } from '../backends/protocol/index.ts'
 import type { HoldfastError } from '../core/errors.ts'
-import { DEFAULTS } from '../core/options/config.ts'
 import { batchesOf } from '../core/values/chunks.ts'
 import { hasSetCancelledAge, type Retention, retentionOf } from '../definitions/retention.ts'
 import type { WorkerEngine, WorkerSettings } from './engine.ts'
 
 const BATCH_SIZE = 500
+/** A handler serves every queue of its worker, so a worker can have millions of pairs of a queue and a type. */
+const PAIRS_MAX = 2_000
 
-const ownersOf = (retention: Retention, { queues, handlers }: WorkerSettings): readonly RetentionOwner[] =>
-  queues.flatMap((queue) =>
-    handlers.types.flatMap((type) => {
-      const handler = handlers.get({ queue, type })
-      if (handler === undefined) return []
-      const ages = retentionOf(retention, { queue, metadata: null }, handler.contract.retention)
-      const { cancelledMs, deadMs } = ages
-      return { queue, type, cancelledMs, isCancelledSet: hasSetCancelledAge(ages), deadMs }
-    }),
-  )
+function pairsOf({ queues, handlers }: WorkerSettings): readonly QueueType[] {
+  if (queues.length * handlers.types.length <= PAIRS_MAX)
+    return queues
+      .flatMap((queue) => handlers.types.map((type) => ({ queue, type })))
+      .filter((pair) => handlers.get(pair))
+  const served = new Set(queues)
+  const defined = handlers.values().flatMap(({ contract }) => (served.has(contract.queue) ? contract : []))
+  return [...defined, ...queues.map((queue) => ({ queue, type: OTHER_TYPES }))]
+}
 
-export function reportRetention(engine: WorkerEngine, settings: WorkerSettings): WorkerService {
-  const { backend, clock, timers, retention, warn } = engine
+const ownersOf = (retention: Retention, settings: WorkerSettings): readonly RetentionOwner[] =>
+  pairsOf(settings).map(({ queue, type }) => {
+    const own = settings.handlers.get({ queue, type })?.contract.retention
+    const ages = retentionOf(retention, { queue, metadata: null }, own)
+    return { queue, type, cancelledMs: ages.cancelledMs, isCancelledSet: hasSetCancelledAge(ages), deadMs: ages.deadMs }
+  })
+
+export function reportRetention(engine: WorkerEngine, settings: WorkerSettings, host: ServiceHost): WorkerService {
+  const { backend, clock, retention, warn } = engine
   let dueAt = Number.POSITIVE_INFINITY
   const record = async (): Promise<void> => {
     dueAt = clock.monotonic() + OWNER_REFRESH_MS
@@ -40,12 +46,8 @@ export function reportRetention(engine: WorkerEngine, settings: WorkerSettings):
     }
   }
   return {
-    actor: {
-      name: 'retention',
-      // A worker must also start while the store is unavailable.
-      start: async () => void (await succeedsWithin(record(), DEFAULTS.stopSilenceMs, timers)),
-      stop: async () => {},
-    },
+    // A worker starts without waiting for its store, but `runUntilEmpty` and a shutdown wait for this call.
+    actor: { name: 'retention', start: async () => host.track(record()), stop: async () => {} },
     onHeartbeat: (reply) => {
       if (reply !== null && clock.monotonic() >= dueAt) void record()
     },

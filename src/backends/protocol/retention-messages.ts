@@ -8,6 +8,11 @@ import type { QueueType } from './store-messages.ts'
 /** A record outlives its worker, because other services finish its jobs mostly while it is down. */
 export const OWNER_RETENTION_MS = 30 * 86_400_000
 export const OWNER_REFRESH_MS = 3_600_000
+/** The worker of a younger record may still be running. A store may skip one refresh. */
+export const OWNER_ACTIVE_MS = 3 * OWNER_REFRESH_MS
+
+/** A record with this type applies to the types of its queue that have no record. */
+export const OTHER_TYPES = ''
 
 /** Null means forever. */
 export interface OwnerAges {
@@ -25,7 +30,12 @@ export interface StoredOwner extends OwnerAges {
 }
 
 export interface RetentionProtocol {
-  /** Replaces the records of these queues and types, which must be distinct. It also deletes expired records. */
+  /**
+   * Replaces the records of these queues and types, which must be distinct. It also deletes expired records.
+   *
+   * A script may run the workers' handlers without their settings. A default `cancelledMs` therefore does not replace a
+   * longer one that is younger than `OWNER_ACTIVE_MS`. Only the record's `deadMs` changes then.
+   */
   'retention.record': {
     request: { readonly owners: readonly RetentionOwner[] }
     reply: Record<string, never>

@@ -11,7 +11,7 @@ local function raise(id, finish_kind, age_ms)
   owners = owners or owner_ages.parse(redis.call('HGET', Key.meta, Meta.OWNER_AGES) or '')
   if not next(owners) then return age_ms end
   local definition = redis.call('HGET', Key.definitions, id) or ''
-  local owner = owners[Definition.job_type(definition) or '']
+  local owner = owners[Definition.job_type(definition) or ''] or owners['']
   if not owner or (finish_kind == 'cancel_call' and owner.is_cancelled_set ~= Flag.ON) then return age_ms end
   local owner_ms = finish_kind == 'dead' and owner.dead_ms or owner.cancelled_ms
   return (owner_ms == Retention.FOREVER or tonumber(owner_ms) > tonumber(age_ms)) and owner_ms or age_ms

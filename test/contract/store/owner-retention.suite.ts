@@ -105,6 +105,15 @@ export function ownerRetentionSuite({ harness }: SuiteContext): void {
       expect(await web.count()).toBe(3)
     })
 
+    it("covers a worker with very many queues and types, and leaves another service's age alone", async () => {
+      const names = Array.from({ length: 50 }, (_, index) => `name${index}`)
+      const mail = await service('mail', BRIEF)
+      await (await harness().connect(FOREVER)).runUntilEmpty({ ...workerOf(...names), queues: ['default', ...names] })
+      const ids = [await cancelled(mail, 'name1'), await cancelled(mail, 'name2', { queue: 'name49' })]
+      await cancelled(mail, 'mail')
+      expect((await mail.list()).jobs.map(({ id }) => id).sort()).toEqual(ids)
+    })
+
     it.each(['before', 'after'])('applies if it was recorded %s the queue became a topic', async (order) => {
       if (order === 'before') await service('charge', FOREVER)
       const web = await harness().connect({ ...BRIEF, topics: { default: { partitions: 2 } } })
@@ -136,6 +145,18 @@ export function ownerRetentionSuite({ harness }: SuiteContext): void {
       await service('charge', FOREVER)
       const billing = await service('charge', BRIEF)
       expect(await billing.get(await cancelled(billing))).toBeNull()
+    })
+
+    it('yields to a default only once its worker has been gone for some hours', async () => {
+      await service('charge', FOREVER)
+      const web = await harness().connect(BRIEF)
+      const states: string[] = []
+      for (const ms of [2 * HOUR, 2 * HOUR]) {
+        await harness().advance(ms)
+        await service('charge')
+        states.push(await stateAfter(0, web, await cancelled(web)))
+      }
+      expect(states).toEqual(['cancelled', 'deleted'])
     })
 
     it('lasts for 30 days after the last worker, even if the queue is empty', async () => {

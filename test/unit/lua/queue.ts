@@ -385,7 +385,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_feed: [1, 1],
     queue_finished: ['dlq', 0, 100],
     owner_queues: [60_000, 10, QUEUE],
-    owner_record: [60_000, '5 1  t'],
+    owner_record: [60_000, 1_000, '5 1  t'],
     queue_forget: [QUEUE, 0],
     queue_front: [16, 'a', 't'],
     queue_maintain: [100, Number.MAX_SAFE_INTEGER],

@@ -1,6 +1,14 @@
 /** The ages that workers have recorded for their job types (see `retention-messages.ts`). */
 import type { Clock } from '../../../core/clock.ts'
-import { OWNER_RETENTION_MS, type QueueType, type Reply, type Request, type StoredOwner } from '../../protocol/index.ts'
+import {
+  OTHER_TYPES,
+  OWNER_ACTIVE_MS,
+  OWNER_RETENTION_MS,
+  type QueueType,
+  type Reply,
+  type Request,
+  type StoredOwner,
+} from '../../protocol/index.ts'
 import { atLeastOwnerAge, type UnattendedFinish } from '../../shared/retention.ts'
 import type { JobRow } from '../jobs/row.ts'
 
@@ -14,12 +22,23 @@ export class RetentionOwners {
   record({ owners }: Request<'retention.record'>): Reply<'retention.record'> {
     const now = this.clock.now()
     for (const [key, { expiresAt }] of this.#owners) if (expiresAt <= now) this.#owners.delete(key)
-    for (const owner of owners) this.#owners.set(keyOf(owner), { ...owner, expiresAt: now + OWNER_RETENTION_MS })
+    const expiresAt = now + OWNER_RETENTION_MS
+    for (const owner of owners) {
+      const stored = this.#owners.get(keyOf(owner))
+      const isActive = stored !== undefined && Math.abs(expiresAt - stored.expiresAt) < OWNER_ACTIVE_MS
+      const keepsSetAge =
+        isActive && !owner.isCancelledSet && (stored.cancelledMs ?? Infinity) > (owner.cancelledMs ?? Infinity)
+      this.#owners.set(keyOf(owner), keepsSetAge ? { ...stored, deadMs: owner.deadMs } : { ...owner, expiresAt })
+    }
     return {}
   }
 
-  raise({ definition }: JobRow, finish: UnattendedFinish, ageMs: number | null): number | null {
-    const owner = this.#owners.get(keyOf(definition))
-    return owner !== undefined && owner.expiresAt > this.clock.now() ? atLeastOwnerAge(owner, finish, ageMs) : ageMs
+  raise({ definition: { queue, type } }: JobRow, finish: UnattendedFinish, ageMs: number | null): number | null {
+    return atLeastOwnerAge(this.#find({ queue, type }) ?? this.#find({ queue, type: OTHER_TYPES }), finish, ageMs)
+  }
+
+  #find(pair: QueueType): StoredOwner | undefined {
+    const owner = this.#owners.get(keyOf(pair))
+    return owner !== undefined && owner.expiresAt > this.clock.now() ? owner : undefined
   }
 }

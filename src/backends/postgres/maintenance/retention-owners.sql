@@ -1,12 +1,21 @@
 -- The ages that workers have recorded for their job types (see protocol/retention-messages.ts).
 
+-- fragment: keeps_set_age
+-- True if a default age would replace the longer age of a worker that may still be running.
+(
+  NOT excluded.is_cancelled_set
+  AND coalesce(owner.cancelled_ms > excluded.cancelled_ms, true)
+  AND abs(excluded.expires_at - owner.expires_at) < :active_ms
+)
+
 -- name: retention_owner_set
 -- Stores a record for `keep_ms`. An equal record that is younger than `refresh_ms` is neither written nor locked, so
 -- that the workers of a large fleet do not wait for each other.
---! args: keep_ms bigint, refresh_ms bigint
+--! args: keep_ms bigint, refresh_ms bigint, active_ms bigint
 --! rows: queue text, type text, cancelled_ms bigint, is_cancelled_set integer, dead_ms bigint
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
-INSERT INTO holdfast.retention_owner (namespace_id, queue, type, cancelled_ms, is_cancelled_set, dead_ms, expires_at)
+INSERT INTO holdfast.retention_owner AS owner
+  (namespace_id, queue, type, cancelled_ms, is_cancelled_set, dead_ms, expires_at)
 SELECT :ns, queue, type, cancelled_ms, is_cancelled_set = 1, dead_ms, clock.now + :keep_ms
 FROM clock, unnest(:rows) AS input (queue, type, cancelled_ms, is_cancelled_set, dead_ms)
 WHERE (
@@ -19,10 +28,10 @@ WHERE (
 -- A fixed order prevents deadlocks between concurrent calls.
 ORDER BY queue, type
 ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
-  cancelled_ms = excluded.cancelled_ms,
-  is_cancelled_set = excluded.is_cancelled_set,
+  cancelled_ms = CASE WHEN @keeps_set_age THEN owner.cancelled_ms ELSE excluded.cancelled_ms END,
+  is_cancelled_set = CASE WHEN @keeps_set_age THEN owner.is_cancelled_set ELSE excluded.is_cancelled_set END,
   dead_ms = excluded.dead_ms,
-  expires_at = excluded.expires_at
+  expires_at = CASE WHEN @keeps_set_age THEN owner.expires_at ELSE excluded.expires_at END
 
 -- name: retention_owner_prune
 -- Deletes the expired records.
@@ -35,7 +44,7 @@ WHERE ctid = ANY (ARRAY(
 ))
 
 -- name: retention_owner_find
--- Returns the record for an unfinished job's queue and type.
+-- Returns the record for an unfinished job's queue and type, or else that for the queue's other types.
 --! rows: id text
 SELECT job.id, owner.*
 FROM :input_rows
@@ -43,7 +52,7 @@ JOIN holdfast.job AS job ON @job_by_id(input)
 CROSS JOIN LATERAL (
   SELECT cancelled_ms, is_cancelled_set::integer, dead_ms
   FROM holdfast.retention_owner
-  WHERE namespace_id = :ns AND queue = job.queue AND type = job.type AND expires_at > (SELECT @now_ms)
-  -- The limit forces one index lookup per job.
+  WHERE namespace_id = :ns AND queue = job.queue AND type IN (job.type, '') AND expires_at > (SELECT @now_ms)
+  ORDER BY type DESC
   LIMIT 1
 ) AS owner

@@ -6,7 +6,13 @@
 import { groupBy } from '../../../core/values/chunks.ts'
 import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
-import { OWNER_RETENTION_MS, type Reply, type Request, type StoredOwner } from '../../protocol/index.ts'
+import {
+  OWNER_ACTIVE_MS,
+  OWNER_RETENTION_MS,
+  type Reply,
+  type Request,
+  type StoredOwner,
+} from '../../protocol/index.ts'
 import { namespaceKey, QueueKeys } from '../key.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, type RedisSession } from '../session.ts'
@@ -14,7 +20,7 @@ import { BATCH, type RedisSession } from '../session.ts'
 type Owner = Omit<StoredOwner, 'expiresAt'>
 
 /** See owner_ages.lua. */
-const LINE = /^(\d+) (\d*) ([01]) (\d*) (.+)$/gm
+const LINE = /^(\d+) (\d*) ([01]) (\d*) ([^\n]*)/gm
 
 const withoutExpiry = ({ cancelledMs, isCancelledSet, deadMs, type }: Owner): string =>
   [cancelledMs, Number(isCancelledSet), deadMs, type].join(' ')
@@ -34,7 +40,8 @@ export const parseOwners = (text: string): StoredOwner[] =>
 async function writeOwners(session: RedisSession, queue: string, owners: readonly Owner[]): Promise<number> {
   const { servers, scripts, namespace } = session
   const keys = new QueueKeys(namespace, queue).of(scripts.owner_record)
-  return numberOf(await servers.run(scripts.owner_record, keys, [OWNER_RETENTION_MS, ...owners.map(withoutExpiry)]))
+  const args = [OWNER_RETENTION_MS, OWNER_ACTIVE_MS, ...owners.map(withoutExpiry)]
+  return numberOf(await servers.run(scripts.owner_record, keys, args))
 }
 
 export async function recordOwners(

@@ -1,6 +1,13 @@
 /** The ages that workers have recorded for their job types (see `retention-messages.ts`). */
 import type { JobId } from '../../../core/job.ts'
-import { OWNER_REFRESH_MS, OWNER_RETENTION_MS, type OwnerAges, type Reply, type Request } from '../../protocol/index.ts'
+import {
+  OWNER_ACTIVE_MS,
+  OWNER_REFRESH_MS,
+  OWNER_RETENTION_MS,
+  type OwnerAges,
+  type Reply,
+  type Request,
+} from '../../protocol/index.ts'
 import { atLeastOwnerAge, type UnattendedFinish } from '../../shared/retention.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
 
@@ -23,7 +30,7 @@ export const storedAges = (row: AgeColumns): OwnerAges => ({
 })
 
 export function* recordOwners({ owners }: Request<'retention.record'>): Plan<Reply<'retention.record'>> {
-  const periods = { keep_ms: OWNER_RETENTION_MS, refresh_ms: OWNER_REFRESH_MS }
+  const periods = { keep_ms: OWNER_RETENTION_MS, refresh_ms: OWNER_REFRESH_MS, active_ms: OWNER_ACTIVE_MS }
   const rows = owners.map(({ queue, type, ...ages }) => ({ queue, type, ...ageColumns(ages), ...periods }))
   if ((yield* change('retention_owner_set', rows)) > 0) yield* change('retention_owner_prune', [{}])
   return {}
