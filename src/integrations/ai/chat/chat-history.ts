@@ -10,7 +10,7 @@ import { type ChatDefinition, requireChat } from './definition.ts'
 import { applyWrite } from './history.ts'
 import { parseId, parseList, parseServerMessages } from './messages.ts'
 import type { ChatApprovalRequest } from './server-approval.ts'
-import { refuseOversized } from './size-limit.ts'
+import { refuseOverfull, refuseOversized } from './size-limit.ts'
 import { type ChatState, versionOf, type Write } from './state.ts'
 import { isAnswering, StoredChat } from './stored-chat.ts'
 
@@ -70,6 +70,8 @@ function parseChange(change: ChatChange, state: ChatState, payloadBytesMax: numb
   const { version, messages, remove = [], append = [] } = change
   if (messages !== undefined && version === undefined)
     throw invalidArgument('version', 'is required with messages, so that no turn is lost. Pass the version from read()')
+  // The other two fields can remove or replace any of `messages`.
+  refuseOverfull(remove?.length || append?.length ? append : messages, payloadBytesMax)
   // Parsing copies the messages.
   for (const list of [messages, append]) refuseOversized(list, payloadBytesMax)
   return {
