@@ -11,12 +11,12 @@ import type { JobContext } from '../../definitions/job-context.ts'
 import { badStep } from '../../rules/steps/errors.ts'
 import { DISCARD_ANSWER } from '../../rules/steps/model-steps.ts'
 import type { ApprovalStatus, Policy } from './approval-policy.ts'
+import type { DecidedCall } from './chat/decided-call.ts'
 import { asError, findControlError, findFinalError } from './errors.ts'
 import type { FailedCall } from './failed-calls.ts'
 import type { CallOptions, ExecuteOptions, Part, Tool } from './sdk.ts'
 import { StepNames } from './step-names.ts'
 import { findRejectedAnswer, type StructuredAnswer } from './structured-answers.ts'
-import type { ToolOutcome } from './tool-errors.ts'
 import { ToolState } from './tool-state.ts'
 import { errorChunk } from './ui-chunks.ts'
 
@@ -65,21 +65,12 @@ export interface ChatRun {
   /** The `approvalTimeout` of each tool whose approver is the server. */
   readonly serverTimeouts: Map<string, number>
   /** The call whose server approval this job delivers. */
-  readonly decidedCall?: string | undefined
-  /** True while the model must not be asked about the result of `decidedCall`. */
-  skipsModel?: boolean | undefined
-  /** True if a later job is to continue with the contexts of this one. */
-  readonly hasFollowUp?: boolean | undefined
-  /** The outcome of `decidedCall` in this job. */
-  outcome?: ToolOutcome
-  /** The outcome of `decidedCall` in an earlier job. The tool returns it without running. */
-  readonly repeated?: ToolOutcome | undefined
+  readonly decided?: DecidedCall | undefined
   readonly contexts: {
     restoreWhole(context: object): void
     restrict(request: CallOptions): CallOptions
     restore(toolName: string, options: ExecuteOptions): void
     hasOwnChanges(toolName: string): boolean
-    isStorable(): boolean
   }
   onToolStart(toolName: string, toolCallId: string): Promise<void>
   write?: (chunk: Part) => void

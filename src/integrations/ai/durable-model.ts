@@ -43,13 +43,9 @@ export function durableModel<LanguageModel extends string | { readonly specifica
       return settings.model.specificationVersion
     },
     doGenerate: (request: CallOptions) =>
-      skipsAnswer(settings, request, false)
-        ? Promise.resolve({ ...EMPTY_ANSWER, content: [], warnings: [] })
-        : generateDurably(settings, request),
+      afterDecision(settings, request, false, () => generateDurably(settings, request)),
     doStream: (request: CallOptions) =>
-      skipsAnswer(settings, request, true)
-        ? Promise.resolve({ stream: ReadableStream.from([{ type: 'finish', ...EMPTY_ANSWER }]) })
-        : streamDurably(settings, restrictTools(settings, request)),
+      afterDecision(settings, request, true, () => streamDurably(settings, restrictTools(settings, request))),
   }
   const get = (_: object, key: string | symbol): unknown =>
     Reflect.get(Object.hasOwn(overrides, key) ? overrides : settings.model, key)
@@ -62,16 +58,23 @@ const EMPTY_ANSWER = {
 }
 
 /**
- * The SDK cannot run an approved tool without calling the model afterwards, so that call gets an empty answer.
- * `prepareStep` or a middleware may have changed the end of its prompt. No call with tools may pass after the approved
- * one, because the follow-up would repeat its effects.
+ * The SDK cannot run an approved tool without calling the model afterwards. While the chat waits for its page, that call
+ * gets an empty answer. `prepareStep` or a middleware may have changed the end of its prompt.
  */
-function skipsAnswer({ run }: ModelSettings, { prompt, tools }: CallOptions, isStream: boolean): boolean {
-  if (!run.chat?.skipsModel || run.scope.key !== null) return false
+async function afterDecision(
+  { run }: ModelSettings,
+  { prompt, tools }: CallOptions,
+  isStream: boolean,
+  ask: () => Promise<object>,
+): Promise<object> {
+  const decided = run.scope.key === null ? run.chat?.decided : undefined
   const endsWithResult = prompt.at(-1)?.role === 'tool'
-  const skips = tools?.length ? endsWithResult || run.chat.outcome !== undefined : endsWithResult && isStream
-  if (skips) run.modelUse = 'called'
-  return skips
+  const follows = tools?.length ? endsWithResult || decided?.outcome !== undefined : endsWithResult && isStream
+  if (decided === undefined || !follows || !(await decided.skipsModel())) return await ask()
+  run.modelUse = 'called'
+  if (decided.needsAnswer) throw new Error('the SDK has refused an approved call, so another job asks the model')
+  if (!isStream) return { ...EMPTY_ANSWER, content: [], warnings: [] }
+  return { stream: ReadableStream.from([{ type: 'finish', ...EMPTY_ANSWER }]) }
 }
 
 const restrictTools = ({ run, emits }: ModelSettings, request: CallOptions): CallOptions =>

@@ -144,23 +144,14 @@ function wrapTool(settings: ToolSettings): Tool {
   }
 }
 
-/** The call of a server approval runs in the job of its decision. A follow-up only repeats its outcome. */
 async function outcomeOf(settings: ToolSettings, input: unknown, options: ExecuteOptions): Promise<ToolOutcome> {
-  const { run, name } = settings
-  const { chat } = run
-  const { toolCallId } = options
-  // A provider can reuse the id for a new call, which has an input.
-  if (chat?.decidedCall !== toolCallId || run.scope.key !== null || run.findToolCall(toolCallId)?.input !== undefined)
-    return await new ToolCall(settings, input, options).run()
-  if (chat.repeated !== undefined) {
-    run.restoreContext(name, options)
-    chat.skipsModel = false
-    return chat.repeated
-  }
-  chat.outcome = await new ToolCall(settings, input, options).run()
-  // No other job could continue with this context.
-  if (chat.hasFollowUp && !chat.contexts.isStorable()) chat.skipsModel = false
-  return chat.outcome
+  const { chat, scope } = settings.run
+  const decided = scope.key === null && chat?.decided?.id === options.toolCallId ? chat.decided : undefined
+  if (decided) decided.hasStarted = true
+  const outcome = await new ToolCall(settings, input, options).run()
+  // A provider can reuse the id for a later call.
+  if (decided) decided.outcome ??= outcome
+  return outcome
 }
 
 /** The SDK turns any error into a tool result. After `run.fail`, the model refuses the call that would deliver it. */

@@ -170,7 +170,7 @@ export class ToolCall {
   get #isApprovedByPage(): boolean {
     const { chat } = this.settings.run
     const isFromEarlierJob = this.#announced !== undefined && this.#announced.input === undefined
-    return chat !== null && isFromEarlierJob && chat.decidedCall !== this.options.toolCallId
+    return chat !== null && isFromEarlierJob && chat.decided?.id !== this.options.toolCallId
   }
 
   async #invoke(): Promise<ToolOutcome> {

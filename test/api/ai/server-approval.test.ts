@@ -264,7 +264,7 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     await eventually(() => execute.mock.calls.length > 0, 'the call')
     void page.sendMessage({ text: 'Well?' })
     await eventually(
-      async () => (await hf.list()).jobs.filter(({ metadata }) => metadata?.chatTurn).length === 3,
+      async () => (await hf.list()).jobs.filter(({ metadata }) => metadata?.chatTurn).length === 2,
       'the turn',
     )
     asked.open()
@@ -326,7 +326,7 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     }
     const app = await askWithContext(() => new Refunded())
     await decide(app)
-    await expectTranscript(app.page, 'Hi / output-available / OK')
+    await expectTranscript(app.page, 'Hi / output-available OK')
     expect(app.lastPrompt()).toMatch(/is refunded.*receipt/)
   })
 

@@ -23,8 +23,7 @@ async function open(dist: string, url: string, namespace = 'default') {
   return { build, hf }
 }
 
-/** Set `answersInDecisionJob` for a release that runs an approved tool and the answer to it in one job. */
-export function describeMixedBuilds(version: string, { answersInDecisionJob = false } = {}): void {
+export function describeMixedBuilds(version: string): void {
   const folder = temporaryFolder()
   const previousDist = useRelease(version)
   const bothOrders = () => [[previousDist(), CURRENT_DIST] as const, [CURRENT_DIST, previousDist()] as const]
@@ -34,7 +33,7 @@ export function describeMixedBuilds(version: string, { answersInDecisionJob = fa
   test('a chat continues with the route of one build and the worker of the other', () =>
     mixedChat(previousDist(), CURRENT_DIST, `sqlite:${join(folder, 'chat.db')}`))
 
-  mixedDecisionSuite(previousDist, folder, answersInDecisionJob)
+  mixedDecisionSuite(previousDist, folder)
 
   test.each(Object.entries(CHAOS_STORES))('share events and named limits on %s', async (_, openStore) => {
     const store = await openStore()

@@ -9,6 +9,7 @@ import { toJson } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
 import { appendChunk, EARLY_START, isTransient, RUN_END, RUN_START, SERVER_REQUEST, toMessage } from './chunks.ts'
 import { toolNameOf } from './close-answer.ts'
+import type { DecidedCall } from './decided-call.ts'
 import type { Revision } from './protocol.ts'
 
 /** OpenAI repeats the metadata of a text in each delta, where it is many times larger than the token. */
@@ -18,7 +19,7 @@ function withoutRepeatedMetadata(chunk: Part, previous: Part | undefined): Part 
   return isContinued && isDeepStrictEqual(providerMetadata, previous.providerMetadata) ? rest : chunk
 }
 
-export type ToolListener = (answer: UiMessage | undefined) => Promise<void>
+export type ToolListener = (answer: UiMessage | undefined, recorder: AnswerRecorder) => Promise<void>
 
 export class AnswerRecorder {
   readonly run: AgentRun
@@ -33,21 +34,21 @@ export class AnswerRecorder {
   readonly #earlyOutputs = new Map<string | undefined, Part>()
   /** Bound to the handler's async context, so that no chunk belongs to the step of a tool. */
   readonly #preview = new DeltaBuffer(AsyncResource.bind((chunk: Part) => this.ctx.emit({ [PREVIEW]: chunk })))
-  readonly #emit = (chunk: Part): Promise<void> => this.#preview.add(chunk)
   #messageId: unknown
-  /** The call whose result the SDK will deliver although the history has it. */
-  #repeatedCall: string | undefined
+  /** The chunks before the result of a decision. A page follows the answer from a history that has that result. */
+  #buffered: Part[] | undefined
+  #shownId: string | undefined
 
   constructor(
     private readonly ctx: JobContext<unknown>,
     private readonly continued: UiMessage | undefined,
-    repeatedCall?: Part,
+    private readonly decided?: DecidedCall,
   ) {
-    this.#repeatedCall = repeatedCall?.toolCallId
+    if (decided?.needsAnswer) this.#buffered = []
     // The chunks that durable models and tools emit have not passed the SDK's options, so they must not be stored.
     const emit = (chunk: Part): Promise<void> => this.#addPreliminary(chunk)
     this.run = AgentRun.of(new Proxy(ctx, { get: (_, name) => (name === 'emit' ? emit : Reflect.get(ctx, name)) }))
-    for (const part of [...(continued?.parts ?? []), ...(repeatedCall ? [repeatedCall] : [])]) {
+    for (const part of continued?.parts ?? []) {
       const { state, toolCallId = '', toolName = toolNameOf(part) } = part
       if (state !== 'approval-responded') continue
       this.#openCalls.add(toolCallId)
@@ -62,8 +63,7 @@ export class AnswerRecorder {
     onToolChange?: ToolListener,
   ): Promise<UiMessage | undefined> {
     await this.#emit({ type: RUN_START, ...(from && { from }) })
-    // A cancellation would call the SDK's `onFinish` with the partial answer of an attempt that is retried.
-    for await (const value of stream.values({ preventCancel: true })) {
+    for await (const value of this.#read(stream)) {
       const chunk: Part = JSON.parse(toJson(value))
       if (this.ctx.signal.aborted) {
         await this.#addAfterAbort(chunk)
@@ -71,11 +71,7 @@ export class AnswerRecorder {
       }
       // The SDK reports an error that fails the attempt, such as a snooze, as the result of its tool.
       if (chunk.type === 'tool-output-error') this.run.requireNotFailed()
-      if (chunk.type.startsWith('tool-output-') && chunk.toolCallId === this.#repeatedCall) {
-        this.#openCalls.delete(this.#repeatedCall)
-        this.#repeatedCall = undefined
-        continue
-      }
+      this.decided?.observe(chunk)
       if (chunk.type === 'tool-approval-request' && !chunk.isAutomatic) await this.#addRequest(chunk)
       else await this.#add(chunk)
       if (
@@ -84,12 +80,38 @@ export class AnswerRecorder {
         !chunk.providerExecuted &&
         !chunk.preliminary
       )
-        await onToolChange(await toMessage(this.#chunks, this.continued))
-      if (chunk.type === 'error' && !this.#lacksDecidedTool)
+        await onToolChange(await toMessage(this.#chunks, this.continued), this)
+      if (chunk.type === 'error' && !this.#expectsError())
         throw this.run.fail(this.run.scope.swallowed ?? new Error(`the chat's stream reported: ${chunk.errorText}`))
     }
     await this.#preview.flush()
     return await toMessage(this.#chunks, this.continued)
+  }
+
+  async #emit(chunk: Part): Promise<void> {
+    const shown = chunk.type === 'start' && this.#shownId ? { ...chunk, messageId: this.#shownId } : chunk
+    if (this.#buffered === undefined) await this.#preview.add(shown)
+    else this.#buffered.push(chunk)
+  }
+
+  async *#read(stream: ReadableStream<unknown>): AsyncGenerator<unknown> {
+    try {
+      // A cancellation would call the SDK's `onFinish` with the partial answer of an attempt that is retried.
+      yield* stream.values({ preventCancel: true })
+    } catch (error) {
+      if (this.decided === undefined) throw error
+      yield this.decided.recover(error)
+    }
+  }
+
+  /** Starts the live output of a decision's job. A page adds it to the message `messageId` of the history `from`. */
+  async show(from: string, messageId: string): Promise<void> {
+    const buffered = this.#buffered?.filter(
+      ({ type, toolCallId }) => type !== RUN_START && toolCallId !== this.decided?.id,
+    )
+    this.#buffered = undefined
+    this.#shownId = messageId
+    for (const chunk of [{ type: RUN_START, from }, ...(buffered ?? [])]) await this.#emit(chunk)
   }
 
   /** `from` is the version of the history that the answer has started from. */
@@ -109,13 +131,15 @@ export class AnswerRecorder {
     await this.#emit({ type: EARLY_START, toolName, toolCallId, dynamic, transient: true })
   }
 
-  /** SDK 7 reports an error for an approved call whose tool it does not have. No retry would change that. */
-  get #lacksDecidedTool(): boolean {
-    const { chat, modelUse, scope, toolCalls, tools } = this.run
+  /** No retry would change the errors after a skipped model call, or that of SDK 7 for a tool that it does not have. */
+  #expectsError(): boolean {
+    const { decided } = this
+    const { modelUse, scope, toolCalls, tools } = this.run
     // The handler may have failed before it had created its tools.
-    if (!chat?.skipsModel || modelUse === null || scope.swallowed !== undefined) return false
-    const toolName = toolCalls.get(chat.decidedCall ?? '')?.toolName ?? ''
-    return this.#openCalls.has(chat.decidedCall) && tools.get(toolName)?.execute === undefined
+    if (decided === undefined || modelUse === null || scope.swallowed !== undefined) return false
+    const toolName = toolCalls.get(decided.id)?.toolName ?? ''
+    if (tools.get(toolName)?.execute === undefined) decided.refuse()
+    return decided.hasSkippedModel || decided.isRefused
   }
 
   /** A stopped answer still records the results of its running tools. An error may come from the stop itself. */

@@ -1,31 +1,18 @@
 /**
- * The job of a decision stores the result of its call without asking the model, and leaves the answer to a follow-up.
- * It is no turn of a page, so neither a stop nor a new question cancels an approved call.
+ * The job of an approval runs the handler once, for the tool and the answer. Until the tool has its result, the job is
+ * not a turn, so neither a stop nor a new question cancels an approved call. A denial leaves the answer to a second job.
  */
-import { AgentRun } from '../agent-run.ts'
 import type { Decision } from '../approval.ts'
-import type { Part, UiMessage } from '../sdk.ts'
-import { type CallPrompt, promptForResult, promptForWaitingCall } from './call-prompt.ts'
-import { hasContent, isStepStart } from './close-answer.ts'
+import type { Part } from '../sdk.ts'
+import { promptForResult, promptForWaitingCall } from './call-prompt.ts'
+import { CallRun } from './call-run.ts'
+import { DecidedCall } from './decided-call.ts'
 import type { ChatMessages } from './definition.ts'
 import { waitingFollowUps, waitsForPage, withFollowUps } from './follow-up.ts'
 import { applyWrite } from './history.ts'
-import { hasResult } from './protocol.ts'
-import { outcomeToRepeat, startOfFollowUp } from './repeated-call.ts'
 import { toFinishedCall, withDecision } from './server-approval.ts'
-import type { Asker, Write } from './state.ts'
-import {
-  type Agent,
-  enqueue,
-  runAgent,
-  type Start,
-  sendBackup,
-  setState,
-  type TurnContext,
-  withoutRepeat,
-} from './turn.ts'
-
-type CallRun = Asker & Partial<Start>
+import type { FollowUp, ServerApproval, Write } from './state.ts'
+import { type Agent, enqueue, setState, type TurnContext } from './turn.ts'
 
 /** `decision` is undefined if its job was cancelled. Returns true if the history has changed, and no answer follows. */
 export async function applyDecision(
@@ -39,31 +26,55 @@ export async function applyDecision(
   const waiting = approval && promptForWaitingCall(ctx.state, approval)
   if (approval === undefined || waiting === undefined) return false
   const { messageId, toolCallId, body, user } = approval
-  const turn = ctx.jobId
   const prompt = decision ? withDecision(waiting, approval, decision) : waiting
-  // A job that release 0.9.0 has started may have run further tools, which a follow-up would repeat.
-  const hasStartedAnswer = decision !== undefined && !(await ctx.patched('holdfast-follow-up'))
   const needsAnswer = decision !== undefined && !waitsForPage(ctx.state)
-  const followsUp = needsAnswer && !hasStartedAnswer
-  // This job is enqueued first, so that it precedes a question that arrives while the tool is running.
-  if (followsUp) await enqueue(ctx, 'answer', { turn, body, user })
-  const runsAgent = decision?.approved || hasStartedAnswer
-  const write = runsAgent
-    ? await runOutsideTurn(ctx, agent, prompt, {
-        ...approval,
-        skipsModel: followsUp || !needsAnswer,
-        hasFollowUp: followsUp,
-      })
-    : { turn, ...toChange(turn, prompt, prompt.continued, { skipsModel: true, mayHaveRun: true }) }
-  const { contexts } = findApproval() ?? approval
-  const state = applyWrite(ctx.state, write)
-  if (!followsUp || (runsAgent && !hasSkippedModel(ctx))) {
-    setState(ctx, state)
-    return true
+  // If release 0.9.0 has started the answer to a denial, a second job would repeat its tools. An approval must not store
+  // the marker: without it, a worker of release 1.0.0 also finishes the job in one run.
+  if (decision === undefined || (!decision.approved && (await ctx.patched('holdfast-follow-up')))) {
+    const call = toFinishedCall(prompt.continued.parts[prompt.position] as Part, true)
+    storeResult(ctx, id, { turn: ctx.jobId, decided: { messageId, call } })
+    if (needsAnswer) await startFollowUp(ctx, approval)
+    return !needsAnswer
   }
-  const outcome = runsAgent ? outcomeToRepeat(AgentRun.of(ctx), write.decided?.call as Part, contexts) : undefined
-  setState(ctx, withFollowUps(state, [{ turn, messageId, toolCallId, contexts, outcome }], ctx.sentAt))
-  return false
+  const decided = new DecidedCall(toolCallId, decision.approved, needsAnswer)
+  const run = new CallRun(ctx, prompt, { ...toFollowUp(ctx.jobId, approval), approval: { id, body, user } }, decided)
+  const write = await run.run(agent, approval)
+  const needsFollowUp = needsAnswer && decided.isRefused
+  if (needsFollowUp && run.hasEarlierResult) {
+    await followUpAfterBackups(ctx, approval)
+    return false
+  }
+  // The run has updated the contexts of the approval.
+  const updated = findApproval() ?? approval
+  storeResult(ctx, id, write)
+  if (needsFollowUp) await startFollowUp(ctx, updated)
+  return !needsFollowUp
+}
+
+function toFollowUp(turn: string, { messageId, toolCallId, contexts }: ServerApproval): FollowUp {
+  return { turn, messageId, toolCallId, contexts }
+}
+
+function storeResult(ctx: TurnContext, id: string, write: Write): void {
+  // A later call in the same message can reuse the call's id. A write with `decided` removes the approval itself.
+  const approvals = ctx.state.approvals?.filter((each) => each.id !== id || write.decided !== undefined) ?? []
+  setState(ctx, applyWrite({ ...ctx.state, approvals }, write))
+}
+
+async function startFollowUp(ctx: TurnContext, approval: ServerApproval): Promise<void> {
+  await enqueue(ctx, 'answer', { turn: ctx.jobId, body: approval.body, user: approval.user })
+  setState(ctx, withFollowUps(ctx.state, [toFollowUp(ctx.jobId, approval)], ctx.sentAt))
+}
+
+/**
+ * The SDK can refuse a call in a retry although the tool has run, for example if the handler offers a refund only for
+ * an unrefunded order. Only the backups have the true results. The job lets them apply, and starts a new turn after them.
+ */
+async function followUpAfterBackups(ctx: TurnContext, approval: ServerApproval): Promise<void> {
+  const turn = `${ctx.jobId} answer`
+  await enqueue(ctx, 'stop', { turn: ctx.jobId, isBackup: true })
+  await enqueue(ctx, 'write', { turn, opens: { followUp: toFollowUp(turn, approval), at: ctx.sentAt } })
+  await enqueue(ctx, 'answer', { turn, body: approval.body, user: approval.user })
 }
 
 /**
@@ -81,45 +92,7 @@ export async function followUpAfterFailure(
   ctx.state = { ...ctx.state, open: { ...open, followUps: open.followUps.filter((each) => each !== followUp) } }
   const prompt = promptForResult(ctx.state, followUp)
   if (prompt === undefined) return false
-  const write = await runOutsideTurn(ctx, agent, prompt, { body, user, ...startOfFollowUp(prompt, followUp) })
-  const substitute = hasSkippedModel(ctx) && (await withoutRepeat(ctx, followUp, { body, user }))
-  setState(ctx, substitute ? withFollowUps(ctx.state, [substitute], ctx.sentAt) : applyWrite(ctx.state, write))
-  return !substitute
-}
-
-const hasSkippedModel = (ctx: TurnContext): boolean => AgentRun.of(ctx).chat?.skipsModel === true
-
-async function runOutsideTurn(ctx: TurnContext, agent: Agent, prompt: CallPrompt, run: CallRun): Promise<Write> {
-  const { earlier, continued, position } = prompt
-  const { jobId } = ctx
-  const toolCallId = String(continued.parts[position]?.toolCallId)
-  const changeOf = (answer: UiMessage, mayHaveRun: boolean) =>
-    toChange(jobId, prompt, answer, { skipsModel: hasSkippedModel(ctx), mayHaveRun })
-  const { recorder, message, continuation } = await runAgent(ctx, agent, {
-    messages: [...earlier, continued],
-    ...run,
-    continued,
-    deadlines: [[toolCallId, 0]],
-    decidedCall: toolCallId,
-    messageId: jobId,
-    async onToolChange(answer = continued) {
-      if (hasResult(answer.parts[position] as Part))
-        await sendBackup(ctx, answer, { backupOf: jobId, ...changeOf(answer, false) })
-    },
-  })
-  const change = changeOf(message ?? continued, recorder.hasUnfinishedCalls)
-  return { turn: jobId, ...change, ...(change.append?.length && { continuation }) }
-}
-
-/** The result replaces the waiting call in place. The model's parts go to the end of the chat, under this id. */
-function toChange(
-  id: string,
-  { continued, position }: CallPrompt,
-  answer: UiMessage,
-  { skipsModel, mayHaveRun }: { readonly skipsModel: boolean; readonly mayHaveRun: boolean },
-): Pick<Write, 'decided' | 'append'> {
-  const decided = { messageId: continued.id, call: toFinishedCall(answer.parts[position] as Part, mayHaveRun) }
-  const parts = answer.parts.slice(continued.parts.length)
-  if (skipsModel) return { decided: { ...decided, added: parts.filter((part) => !isStepStart(part)) } }
-  return { decided, append: [{ ...answer, id, parts }].filter(hasContent) }
+  const write = await new CallRun(ctx, prompt, followUp).run(agent, { body, user })
+  setState(ctx, applyWrite(ctx.state, write))
+  return true
 }

@@ -1,7 +1,8 @@
 /** A follow-up is a turn that no page has asked for. In it, the model continues after the result of a server approval. */
 import { promptForResult } from './call-prompt.ts'
+import { applyWrite, withTurn } from './history.ts'
 import { isAwaited } from './protocol.ts'
-import { type ChatState, type FollowUp, lastAnswerOf } from './state.ts'
+import { type ChatState, type FollowUp, lastAnswerOf, versionOf, type Write } from './state.ts'
 
 /** A follow-up would close the calls that the page has yet to answer. */
 export function waitsForPage(state: ChatState): boolean {
@@ -30,6 +31,28 @@ export function withFollowUps(state: ChatState, added: readonly FollowUp[], at: 
     deadlines: [],
   }
 }
+
+/** Applies the message of a `write` job, which can be a backup of a decision. */
+export function applyWriteJob(earlier: ChatState, write: Write): ChatState {
+  const { opens, backupOf, followsUp, append: [rest] = [] } = write
+  const last = lastAnswerOf(earlier)
+  // The later calls of a failed answer stay deferred until a stop stores them. A question that was already waiting
+  // sends no stop, and the stop of an older route lacks them, because that route does not find the job.
+  if (last && rest && backupOf !== undefined && backupOf === earlier.open?.turn && followsUp === undefined) {
+    const backup = { turn: write.turn, backupOf, append: [{ ...last, parts: [...last.parts, ...rest.parts] }] }
+    return { ...earlier, deferred: [...(earlier.deferred ?? []), backup] }
+  }
+  const state = applyWrite(earlier, write)
+  if (state === earlier || opens === undefined) return state
+  if (opens.from !== undefined && opens.from !== versionOf(earlier)) return state
+  const opened = withFollowUps(state, [opens.followUp], opens.at)
+  // An older worker would add the later backups as a second copy of the answer. This entry makes it ignore them.
+  return opened.open?.turn === opens.followUp.turn ? withTurn(opened, opened.open.turn) : opened
+}
+
+/** Returns the follow-up that the job of this decision was answering. */
+export const followUpOf = ({ open }: ChatState, id: string | undefined): FollowUp | undefined =>
+  open?.followUps?.find(({ approval }) => approval !== undefined && approval.id === id)
 
 /** Returns the follow-ups that wait for the end of the open turn. */
 export const waitingFollowUps = ({ open }: ChatState): readonly FollowUp[] =>

@@ -9,8 +9,9 @@ import type { RunMessage } from '../../../rules/entities/exchange.ts'
 import { handleEntity } from '../../../rules/entities/handler.ts'
 import { toDecision } from '../approval.ts'
 import { applyDecision, followUpAfterFailure } from './decision.ts'
-import { type ChatDefinition, requireChat } from './definition.ts'
-import { applyAsk, applyStop, applyWrite, endTurn } from './history.ts'
+import { type ChatDefinition, type ChatMessages, requireChat } from './definition.ts'
+import { applyWriteJob, followUpOf } from './follow-up.ts'
+import { applyAsk, applyStop, endTurn } from './history.ts'
 import { type ChatApprovalRequest, waitForDecision } from './server-approval.ts'
 import { type Agent, answerTurn, setState, type TurnContext } from './turn.ts'
 
@@ -71,13 +72,15 @@ export function handleChat<Message, Context = AppContext>(
     const messages = structuredClone(endTurn(ctx.state).messages) as Message[]
     await onFinish({ messages, isAborted }, ctx as ChatContext<Context>)
   }
+  const respond = async (request: ChatMessages['answer'], ctx: TurnContext): Promise<void> => {
+    if (ctx.state.open?.turn === request.turn) await answerTurn(ctx, agentOf(ctx), request)
+    else if (!(await followUpAfterFailure(ctx, agentOf(ctx), request))) return
+    await finish(ctx, false)
+  }
   const handler = handleEntity(requireChat(chat), {
     ask: (ask, ctx: TurnContext) => setState(ctx, applyAsk(ctx.state, ask)),
-    write: (write, ctx: TurnContext) => setState(ctx, applyWrite(ctx.state, write)),
-    async answer(request, ctx: TurnContext) {
-      const respond = ctx.state.open?.turn === request.turn ? answerTurn : followUpAfterFailure
-      if (await respond(ctx, agentOf(ctx), request)) await finish(ctx, false)
-    },
+    write: (write, ctx: TurnContext) => setState(ctx, applyWriteJob(ctx.state, write)),
+    answer: respond,
     async stop(stop, ctx: TurnContext) {
       const endsTurn = ctx.state.open?.turn === stop.turn
       setState(ctx, applyStop(ctx.state, stop))
@@ -85,6 +88,8 @@ export function handleChat<Message, Context = AppContext>(
     },
     async approval(result, ctx: TurnContext) {
       const decision = 'value' in result ? toDecision(result.value) : undefined
+      const replayed = decision && followUpOf(ctx.state, result.task)
+      if (replayed?.approval) return await respond({ ...replayed.approval, turn: replayed.turn }, ctx)
       if (await applyDecision(ctx, agentOf(ctx), result.task, decision)) await finish(ctx, decision === undefined)
     },
   })

@@ -29,7 +29,7 @@ export interface Stop {
   readonly claim?: ChatState['claim']
 }
 
-const withTurn = (state: ChatState, turn: string): ChatState => ({
+export const withTurn = (state: ChatState, turn: string): ChatState => ({
   ...state,
   turns: [...state.turns, turn].slice(-TURNS_MAX),
 })
@@ -59,12 +59,18 @@ export function withDeferredResults(state: ChatState): ChatState {
   return withOpenApprovals({ ...state, messages, deferred: state.deferred.map(({ decided: _, ...write }) => write) })
 }
 
-export function applyStop(state: ChatState, stop: Stop): ChatState {
-  const { turn, partial = lastAnswerOf(state), hasFailed, claim } = stop
-  if (claim !== undefined) return state.claim?.calls === claim.calls ? state : { ...state, claim }
-  if (state.open?.turn !== turn) return state
+/** Drops the backups of the open turn, which would replace its answer. */
+export const withoutBackups = (state: ChatState): ChatState =>
+  state.deferred ? { ...state, deferred: state.deferred.filter((write) => write.backupOf !== state.open?.turn) } : state
+
+export function applyStop(earlier: ChatState, stop: Stop): ChatState {
+  const { turn, partial = lastAnswerOf(earlier), hasFailed, claim } = stop
+  if (claim !== undefined) return earlier.claim?.calls === claim.calls ? earlier : { ...earlier, claim }
+  if (earlier.open?.turn !== turn) return earlier
+  const hasNewParts = Number(partial?.parts.length) > Number(lastAnswerOf(earlier)?.parts.length)
+  const state = hasNewParts ? withoutBackups(earlier) : earlier
   const [answer] = closeAll(state, partial ? [partial] : [])
-  const { replaced } = state.open
+  const { replaced } = earlier.open
   if (replaced === undefined || (answer !== undefined && !hasFailed)) return endTurn(withAnswer(state, answer))
   // The old answer returns. The tools that the failed regeneration has called must stay on record too.
   const { messages } = answer?.parts.some(isToolCall) ? withAnswer(state, answer) : state

@@ -10,7 +10,8 @@ import { BlobReference } from '../../../core/values/blob-store.ts'
 import { batchesOf } from '../../../core/values/chunks.ts'
 import type { AnyEntity } from '../../../definitions/entity.ts'
 import { DELETE_MESSAGE, ERASE_MESSAGE } from '../../../rules/entities/header.ts'
-import { type Ask, applyAsk, applyStop, applyWrite, type Stop } from './history.ts'
+import { applyWriteJob, followUpOf } from './follow-up.ts'
+import { type Ask, applyAsk, applyStop, type Stop } from './history.ts'
 import { measureJson } from './size-limit.ts'
 import { type ChatState, newChat, type Write } from './state.ts'
 
@@ -27,7 +28,7 @@ interface Prediction {
   readonly writtenBy: JobId | undefined
   /** The unfinished jobs that the prediction includes, in order. */
   readonly ids: readonly JobId[]
-  /** The job that answers each turn. */
+  /** The job that answers each turn. The turn of a decision has the id of its job. */
   readonly answers: ReadonlyMap<unknown, JobId>
   readonly isDeciding: boolean
 }
@@ -52,15 +53,18 @@ function extend(earlier: Prediction, jobs: readonly SequenceJob[]): Prediction {
     const type = entity?.message
     if (type === DELETE_MESSAGE || type === ERASE_MESSAGE) state = newChat()
     if (type === 'answer' && !answers.has(metadata?.chatTurn)) answers.set(metadata?.chatTurn, id)
+    // A message without a value reports a cancelled job, and answers nothing.
+    if (type === 'approval' && 'value' in Object(input))
+      answers.set(followUpOf(state, entity?.task?.name)?.turn ?? id, id)
     if (!input) continue
     if (type === 'ask') state = applyAsk(state, input as Ask)
     if (type === 'stop') state = applyStop(state, input as Stop)
     // The job of a decision will change the version, and will make its own backups unnecessary.
     if (type === 'approval') isDeciding ||= state.approvals?.some((each) => each.id === entity?.task?.name) === true
-    const { version, backupOf } = input as Write
+    const { version, backupOf, opens } = input as Write
     // A follow-up that is still running does the same.
     const isPremature = backupOf === undefined ? isDeciding && version : isDeciding || answers.has(backupOf)
-    if (type === 'write' && !isPremature) state = applyWrite(state, input as Write)
+    if (type === 'write' && (opens || !isPremature)) state = applyWriteJob(state, input as Write)
   }
   return { ...earlier, state, answers, isDeciding }
 }

@@ -10,14 +10,14 @@ import type { JobId } from '../../../core/job.ts'
 import { LIMITS, parseShortText, refuseUnknown } from '../../../core/options/config.ts'
 import { parseFunction } from '../../../definitions/entity.ts'
 import { refuseMethod, requireRequest, respond, toEvent, toEventStream } from '../event-stream.ts'
-import type { Part } from '../sdk.ts'
-import { followAnswer, type Viewer } from './answer-feed.ts'
+import { followAnswer, isOlderRun, type Viewer } from './answer-feed.ts'
+import { followChanges } from './change-feed.ts'
 import { type ChatDefinition, requireChat } from './definition.ts'
 import { waitingFollowUps } from './follow-up.ts'
 import { type Ask, applyAsk, isEdit, removesApproval, replacedBy } from './history.ts'
-import { ACCEPTED, CHANGED, type ClaimRequest, type HistoryEvent, NOT_IMPORTED, type TurnRequest } from './protocol.ts'
+import { ACCEPTED, type ClaimRequest, type HistoryEvent, NOT_IMPORTED, type TurnRequest } from './protocol.ts'
 import { awaitedCalls, type ChatState, isNew, lastAnswerOf, versionOf } from './state.ts'
-import { type ChatView, isAnswering, StoredChat } from './stored-chat.ts'
+import { type ChatView, isAnswering, type StoredAnswer, StoredChat } from './stored-chat.ts'
 import { withTurnRequest } from './turn-request.ts'
 
 const OPTIONS = new Set(['authorize'])
@@ -93,38 +93,29 @@ const revisionOf = (state: ChatState): { version: string; awaited: HistoryEvent[
 async function resume(chat: StoredChat, request: Request): Promise<Response> {
   const view = await chat.readOrLoad()
   const { shown, job, errorText } = view
+  const answer = isAnswering(view) ? await chat.readAnswer(job?.id) : undefined
+  const isDecision = job?.entity?.message === 'approval'
+  const streams = job !== undefined && answer !== undefined && !(isDecision && isOlderRun(answer.start))
   const history = {
     type: 'history',
     messages: shown.messages,
-    isAnswering: isAnswering(view),
+    isAnswering: streams,
     isNew: chat.isUnknown(shown),
     errorText,
-    ...(waitingFollowUps(view.state).length > 0 && { expectsChange: true }),
+    ...((waitingFollowUps(view.state).length > 0 || view.decisions.length > 0) && { expectsChange: true }),
     ...((view.imported !== undefined || isNew(shown)) && { isUnstored: true }),
     ...revisionOf(shown),
   } satisfies HistoryEvent
-  if (job === undefined || !history.isAnswering)
-    return new Response(toEvent(history), { headers: EVENT_STREAM_HEADERS })
-  return await streamAnswer(chat, job.id, { request, opening: [history], base: history.version })
+  if (!streams) return new Response(toEvent(history), { headers: EVENT_STREAM_HEADERS })
+  return streamAnswer(chat, job.id, answer, { request, isDecision, opening: [history], base: history.version })
 }
 
 function awaitChange(chat: StoredChat, request: Request, version: string, wasStored: boolean): Response {
   const watch = chat.watch()
   request.signal.addEventListener('abort', () => void watch.return())
-  async function* changes(): AsyncGenerator<readonly Part[]> {
-    let mayBeUnstored = !wasStored
-    try {
-      for await (const _ of request.signal.aborted ? [] : watch) {
-        const { shown } = await chat.read()
-        // The page of a chat that is not stored has the messages from `load`.
-        if (!(mayBeUnstored && isNew(shown)) && versionOf(shown) !== version) return yield [{ type: CHANGED }]
-        mayBeUnstored = false
-      }
-    } catch (error) {
-      if (!isHoldfastError(error)) throw error
-    }
-  }
-  return new Response(toEventStream(changes(), watch), { headers: EVENT_STREAM_HEADERS })
+  if (request.signal.aborted) void watch.return()
+  const changes = followChanges(chat, watch, version, wasStored)
+  return new Response(toEventStream(changes, watch), { headers: EVENT_STREAM_HEADERS })
 }
 
 async function claimTools(chat: StoredChat, { claim, page }: ClaimRequest): Promise<Response> {
@@ -185,7 +176,7 @@ async function startTurn(chat: StoredChat, request: Request, sent: TurnRequest, 
   if (isStale || !canStream(view.state, state, sent)) return respond(204, null)
   const revision = revisionOf(state)
   const opening = changes === undefined ? [] : [{ type: ACCEPTED, ...revision }]
-  return await streamAnswer(chat, jobId, { request, opening, base: revision.version })
+  return streamAnswer(chat, jobId, await chat.readAnswer(jobId), { request, opening, base: revision.version })
 }
 
 /** False if the stored history differs from that of the page, for example because a late approval was denied. */
@@ -197,8 +188,12 @@ function canStream(before: ChatState, { messages, deadlines, open }: ChatState, 
   return previous?.id === after && isDeepStrictEqual(previous, onPage)
 }
 
-async function streamAnswer(chat: StoredChat, id: JobId, viewer: Omit<Viewer, 'stored' | 'watch'>): Promise<Response> {
-  const { runs, cursor } = await chat.readAnswer(id)
+function streamAnswer(
+  chat: StoredChat,
+  id: JobId,
+  { runs, cursor }: StoredAnswer,
+  viewer: Omit<Viewer, 'stored' | 'watch'>,
+): Response {
   const watch = chat.hf.watch(id, { after: cursor, signal: viewer.request.signal })
   const batches = followAnswer({ ...viewer, stored: runs.at(-1) ?? [], watch })
   return new Response(toEventStream(batches, watch), { headers: EVENT_STREAM_HEADERS })

@@ -1,7 +1,6 @@
 /** The stored state of a chat. Workers of release 0.8.0 copy the optional fields without reading them. */
 import { hash } from 'node:crypto'
 import type { Part, UiMessage } from '../sdk.ts'
-import type { ToolOutcome } from '../tool-errors.ts'
 import { type CallAddress, isAwaited } from './protocol.ts'
 import type { StoredContexts } from './tool-contexts.ts'
 
@@ -31,8 +30,8 @@ export interface ServerApproval extends CallAddress, Asker {
 export interface FollowUp extends CallAddress {
   readonly turn: string
   readonly contexts: StoredContexts
-  /** Set if the SDK must receive the result from the tool again. It omits an output that the history has. */
-  readonly outcome?: ToolOutcome | undefined
+  /** Set if `turn` is the job of a decision. A replay of that job answers the turn. */
+  readonly approval?: Asker & { readonly id: string }
 }
 
 interface OpenTurn {
@@ -60,6 +59,11 @@ export interface Write {
    * a question has ended that turn without a stop. Release 0.9.0 ignores such a write.
    */
   readonly followsUp?: string
+  /**
+   * Opens a follow-up, unless the history no longer has the version `from`. In the first backup of a decision, the
+   * follow-up is the rest of that job, which the route predicts. Releases 0.9.0 and 1.0.0 ignore the field.
+   */
+  readonly opens?: { readonly followUp: FollowUp; readonly from?: string; readonly at: number }
   readonly continuation?: Continuation
 }
 

@@ -15,8 +15,9 @@ import { parseHeader } from '../../../rules/entities/header.ts'
 import { FAILED, readStored } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
 import { digestOf } from '../step-names.ts'
-import { furthestRun, runsOf, toMessage, withEnding } from './chunks.ts'
+import { chunkOf, furthestRun, RUN_START, runsOf, toMessage, withEnding } from './chunks.ts'
 import type { ChatEntity, ChatMessages } from './definition.ts'
+import { followUpOf } from './follow-up.ts'
 import { applyStop, applyWrite, closeAll, type Stop } from './history.ts'
 import { parseLoadedMessages } from './messages.ts'
 import { FAILED_STATES, predictChat, readJobs } from './pending-state.ts'
@@ -38,6 +39,8 @@ interface OpenChat {
   readonly state: ChatState
   /** The job that answers the open turn, if it is retained. */
   readonly job: JobRecord | undefined
+  /** The unfinished jobs of decisions. */
+  readonly decisions: readonly JobId[]
 }
 
 export interface ChatView extends OpenChat {
@@ -46,6 +49,13 @@ export interface ChatView extends OpenChat {
   readonly errorText?: string
   /** The history from `load`. Both states have it, but it is not stored yet. */
   readonly imported?: Write
+}
+
+export interface StoredAnswer {
+  readonly runs: readonly (readonly Part[])[]
+  /** The `RUN_START` of the last run. */
+  readonly start: Part | undefined
+  readonly cursor: string | undefined
 }
 
 /** A job that is completed here has stored its answer after the state was read. */
@@ -77,7 +87,7 @@ export class StoredChat {
     if (messages.length === 0) return view
     const imported = { turn: randomUUID(), version: versionOf(view.state), messages }
     const state = applyWrite(view.state, imported)
-    return { state, shown: state, job: undefined, imported }
+    return { state, shown: state, job: undefined, decisions: [], imported }
   }
 
   /** True if the application may have a copy of this chat that nothing has imported. */
@@ -89,11 +99,17 @@ export class StoredChat {
     return this.#ref.watch()
   }
 
-  async readApprovals({ approvals = [] }: ChatState): Promise<readonly (ChatApprovalRequest & { jobId: JobId })[]> {
+  /** Returns the jobs that wait for the server approvals of this state. */
+  async readTaskIds({ approvals = [] }: ChatState): Promise<readonly JobId[]> {
+    if (approvals.length === 0) return []
     const address = { queue: this.entity.job.queue, name: this.entity.name, key: this.#ref.key }
     const [record] = (await clientInternals(this.hf).engine.backend.ask('entity.get', { queries: [address] })).entities
     const tasks = (record && parseHeader(record.header).tasks) ?? []
-    const ids = tasks.flatMap(({ name, id }) => (approvals.some((approval) => approval.id === name) ? id : []))
+    return tasks.flatMap(({ name, id }) => (approvals.some((approval) => approval.id === name) ? id : []))
+  }
+
+  async readApprovals(state: ChatState): Promise<readonly (ChatApprovalRequest & { jobId: JobId })[]> {
+    const ids = await this.readTaskIds(state)
     const jobs = (await readJobs(this.hf, ids)).filter(({ state }) => !isTerminal(state))
     return jobs.map(({ id, input }) => ({ ...(input as ChatApprovalRequest), jobId: id }))
   }
@@ -110,17 +126,20 @@ export class StoredChat {
   async #readOnce(): Promise<OpenChat> {
     const { state, answers } = await predictChat(this.hf, this.entity as AnyEntity, this.#ref.key)
     const { open } = state
-    if (open === null) return { state, job: undefined }
+    const decisions = [...answers].flatMap(([turn, id]) => (turn === id ? id : []))
+    if (open === null) return { state, job: undefined, decisions }
     const id = answers.get(open.turn)
     const job = id === undefined ? undefined : await this.hf.get(id)
-    const isAnswer = ({ metadata }: JobRecord): boolean => metadata?.chatTurn === open.turn
+    const isAnswer = ({ metadata, entity }: JobRecord): boolean =>
+      (metadata?.chatTurn ?? followUpOf(state, entity?.task?.name)?.turn) === open.turn
     const failed = { state: FAILED_STATES, since: new Date(open.at - CLOCK_SKEW_MS) }
-    return { state, job: job ?? (await this.#ref.messages(failed)).jobs.find(isAnswer) }
+    return { state, decisions, job: job ?? (await this.#ref.messages(failed)).jobs.find(isAnswer) }
   }
 
-  async readAnswer(id: JobId | undefined): Promise<{ runs: readonly (readonly Part[])[]; cursor: string | undefined }> {
+  async readAnswer(id: JobId | undefined): Promise<StoredAnswer> {
     const entries = (id && (await readStored(this.hf, id).catch(ignoreMissingJob))?.entries) || []
-    return { runs: runsOf(entries), cursor: entries.at(-1)?.cursor }
+    const start = entries.map(chunkOf).findLast((chunk) => chunk?.type === RUN_START)
+    return { runs: runsOf(entries), start, cursor: entries.at(-1)?.cursor }
   }
 
   /** Returns what remains of an answer that does not complete. The job's own error could reveal secrets. */

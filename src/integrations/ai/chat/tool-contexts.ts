@@ -19,10 +19,6 @@ const ALL_TOOLS = 'all tools'
 
 const WHOLE_CONTEXT = 'whole context'
 
-/** True if the contexts have changes that only the call of a tool can restore before `prepareStep`. */
-export const needsCallToRestore = ({ byTool }: StoredContexts): boolean =>
-  byTool.some(([, { objects }]) => objects.length > 0) && !byTool.some(([name]) => name.startsWith(WHOLE_CONTEXT))
-
 export class ToolContexts {
   readonly #changes: Map<string, ContextChanges>
   readonly #snapshots = new Map<string, ContextSnapshot>()
@@ -81,10 +77,6 @@ export class ToolContexts {
 
   hasOwnChanges(toolName: string): boolean {
     return this.#changes.has(toolName)
-  }
-
-  isStorable(): boolean {
-    return [...this.#snapshots.values()].every((snapshot) => snapshot.changes().unstorable === undefined)
   }
 
   toStored(answer: UiMessage | undefined): StoredContexts {

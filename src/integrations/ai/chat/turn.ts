@@ -13,15 +13,13 @@ import { promptForResult } from './call-prompt.ts'
 import { closeAnswer, hasContent, toolNameOf } from './close-answer.ts'
 import type { ChatMessages } from './definition.ts'
 import { waitingFollowUps, withFollowUps } from './follow-up.ts'
-import { endTurn, withAnswer, withDeferredResults } from './history.ts'
-import { type RepeatedCall, startOfFollowUp } from './repeated-call.ts'
+import { endTurn, withAnswer, withDeferredResults, withoutBackups } from './history.ts'
 import { type ChatApprovalRequest, toPrompt } from './server-approval.ts'
 import {
   type Asker,
   awaitedCalls,
   type ChatState,
   type Continuation,
-  type FollowUp,
   lastAnswerOf,
   versionOf,
   type Write,
@@ -31,7 +29,7 @@ import { type StoredContexts, ToolContexts } from './tool-contexts.ts'
 export type TurnContext = EntityContext<ChatState, ChatMessages, unknown>
 export type Agent = (turn: Asker & { readonly messages: readonly UiMessage[] }) => unknown
 
-export interface Start extends Asker, Continuation, Pick<ChatRun, 'decidedCall' | 'skipsModel' | 'hasFollowUp'> {
+export interface Start extends Asker, Continuation, Pick<ChatRun, 'decided'> {
   readonly messages: readonly UiMessage[]
   /** The message that receives the new parts. */
   readonly continued: UiMessage | undefined
@@ -39,23 +37,26 @@ export interface Start extends Asker, Continuation, Pick<ChatRun, 'decidedCall' 
   readonly from?: string
   /** The id under which the new parts are stored, if it is not that of the answer. */
   readonly messageId?: string
-  readonly repeated?: RepeatedCall
   readonly onToolChange?: ToolListener
 }
 
+/** The task of a decision stays while its follow-up is open, or the entity would ignore a replay. */
+const tasksOf = ({ approvals = [], open }: ChatState): readonly string[] =>
+  [...approvals, ...(open?.followUps ?? []).flatMap(({ approval }) => approval ?? [])].map(({ id }) => id)
+
 /** Sets the state, and cancels the jobs of the server approvals that it no longer has. */
 export function setState(ctx: TurnContext, state: ChatState): void {
-  for (const { id } of ctx.state.approvals ?? [])
-    if (!state.approvals?.some((kept) => kept.id === id)) draftOf(ctx).cancelTask(id)
+  const kept = tasksOf(state)
+  for (const id of new Set(tasksOf(ctx.state))) if (!kept.includes(id)) draftOf(ctx).cancelTask(id)
   ctx.state = state
 }
 
 /** Unlike a send, an enqueue is not rolled back if the attempt fails. */
-export function enqueue<Type extends 'answer' | 'write'>(
+export function enqueue<Type extends 'answer' | 'stop' | 'write'>(
   ctx: TurnContext,
   type: Type,
   message: ChatMessages[Type],
-): Promise<unknown> {
+): Promise<{ readonly deduplicated: boolean }> {
   const { turn } = message
   const options = { idempotencyKey: `${type}:${turn}`, ...(type === 'answer' && { metadata: { chatTurn: turn } }) }
   return ctx.enqueue(messageJob(draftOf(ctx).entity, ctx.key, type), message as unknown, options)
@@ -68,17 +69,10 @@ export async function sendBackup(ctx: TurnContext, answer: UiMessage, change: Om
   await AgentRun.of(ctx).startOwnCall(() => enqueue(ctx, 'write', { ...change, turn, append }))
 }
 
-/** Replaces a follow-up whose call the SDK has not repeated, for example because the handler no longer has the tool. */
-export async function withoutRepeat(ctx: TurnContext, followUp: FollowUp, { body, user }: Asker): Promise<FollowUp> {
-  await enqueue(ctx, 'answer', { turn: ctx.jobId, body, user })
-  return { ...followUp, turn: ctx.jobId, outcome: undefined }
-}
-
-/** Returns false if another turn gives the answer instead. */
-export async function answerTurn(ctx: TurnContext, agent: Agent, request: ChatMessages['answer']): Promise<boolean> {
+export async function answerTurn(ctx: TurnContext, agent: Agent, request: ChatMessages['answer']): Promise<void> {
   const { turn, body, user } = request
   const from = versionOf(ctx.state)
-  setState(ctx, withDeferredResults(ctx.state))
+  setState(ctx, withDeferredResults(withoutBackups(ctx.state)))
   const continued = lastAnswerOf(ctx.state)
   const followUp = ctx.state.open?.followUps?.find((each) => each.turn === turn)
   // As in any turn, the deferred writes apply after the answer.
@@ -91,23 +85,21 @@ export async function answerTurn(ctx: TurnContext, agent: Agent, request: ChatMe
   }
   const { recorder, message, continuation } = await runAgent(ctx, agent, {
     ...ctx.state,
-    ...(prompt && { ...startOfFollowUp(prompt, followUp), onToolChange }),
+    ...(prompt && { messages: [...prompt.earlier, prompt.continued], contexts: followUp.contexts, onToolChange }),
     continued,
     from,
     body,
     user,
   })
-  const substitute = followUp && recorder.run.chat?.skipsModel && (await withoutRepeat(ctx, followUp, request))
-  const answered = substitute ? ctx.state : { ...withAnswer(ctx.state, message), ...continuation }
-  const next = withFollowUps(endTurn(answered), waitingFollowUps(answered).concat(substitute || []), ctx.sentAt)
+  const answered = { ...withAnswer(ctx.state, message), ...continuation }
+  const next = withFollowUps(endTurn(answered), waitingFollowUps(answered), ctx.sentAt)
   // No page has the empty version, so each page reloads and finds the next turn.
   await recorder.end({
-    from: next.open || substitute ? '' : from,
+    from: next.open ? '' : from,
     version: versionOf(answered),
     awaited: awaitedCalls(answered),
   })
   setState(ctx, next)
-  return !substitute
 }
 
 /** The other calls of an answer continue with the changes that this job has made to the tools' contexts. */
@@ -131,16 +123,15 @@ export async function runAgent(
   agent: Agent,
   start: Start,
 ): Promise<{ recorder: AnswerRecorder; message: UiMessage | undefined; continuation: Continuation }> {
-  const { continued, body, user, decidedCall, skipsModel, hasFollowUp, repeated } = start
-  const recorder = new AnswerRecorder(ctx, continued, repeated?.call)
+  const { continued, body, user, decided } = start
+  const recorder = new AnswerRecorder(ctx, continued, decided)
   const { run } = recorder
   const deadlines = new Map(continued && start.deadlines)
   // A follow-up can write a new message, but has the contexts of the message with its call.
   const origin = continued && start.messages.at(-1)
   const toolContexts = new ToolContexts(run.toolState.owner, start.contexts, origin)
   const onToolStart = recorder.onToolStart.bind(recorder)
-  const decision = { decidedCall, skipsModel, hasFollowUp, repeated: repeated?.outcome }
-  run.chat = { ...decision, onToolStart, contexts: toolContexts, deadlines, serverTimeouts: new Map() }
+  run.chat = { decided, onToolStart, contexts: toolContexts, deadlines, serverTimeouts: new Map() }
   const stream = await agent({ messages: structuredClone(toPrompt(ctx.state, start.messages)), body, user })
   const message = await recorder.record(requireStream(stream), start.from, start.onToolChange)
   requireNoFailure(run)

@@ -2,4 +2,4 @@
 import { describe } from 'vitest'
 import { describeMixedBuilds } from '../mixed-builds.suite.ts'
 
-describe('release 0.9.0 and the current build', () => describeMixedBuilds('0.9.0', { answersInDecisionJob: true }))
+describe('release 0.9.0 and the current build', () => describeMixedBuilds('0.9.0'))
