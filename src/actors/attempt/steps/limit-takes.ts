@@ -31,6 +31,8 @@ export interface TakingStep {
 interface Take {
   readonly joint: JointTake
   readonly step: TakingStep | null
+  /** True if the take directly follows a grant, and has not suspended the job before. */
+  isChained: boolean
   /** The monotonic time at which the take asks again if nothing wakes it. Null during a call. */
   dueAt: number | null
   /** The store's last answer, and the time of its first refusal. */
@@ -43,6 +45,9 @@ interface Take {
 }
 
 const namesOf = ({ joint }: Take): readonly string[] => joint.requests.map(({ id }) => splitLimitId(id).name)
+
+/** Without a key, a free slot would only go to the next job that waits for the same limit. */
+const mayRefundChain = ({ isChained, joint }: Take): boolean => isChained && splitLimitId(joint.awaited.id).key !== null
 
 /** Release 0.9.0 reads and writes only the third member. It lets a ticket of an unknown list join one of its own. */
 type StoredTicket = readonly [
@@ -82,6 +87,8 @@ export class LimitTakes {
   readonly #sleepers = new Set<() => void>()
   readonly #waited: Stopwatch
   #creditedMs = 0
+  /** The grants that a new run would repeat, if each has directly followed the previous one. Otherwise empty. */
+  #chain: { readonly request: TakeRequest; readonly grantedAt: number }[] = []
   #storedTickets: StoredTicket[] | null = null
 
   /** A batch has no `host`, and never frees its slot. */
@@ -97,17 +104,14 @@ export class LimitTakes {
   /** Resolves with the times of the grants. Never settles if the run is suspended. */
   async take(requests: readonly TakeRequest[], step: TakingStep | null): Promise<readonly number[]> {
     const joint = new JointTake(requests, this.#owner.env)
-    const take: Take = { joint, step, dueAt: null }
+    const take: Take = { joint, step, dueAt: null, isChained: requests[0]?.followsGrant === true }
     this.#pending.add(take)
     try {
       if (this.host !== null) await this.checkpoints.load(false)
       this.#restoreTicket(take)
       const waiting = this.#waitForGrant(take)
       this.#owner.activity?.pauseDuring(waiting)
-      if (await waiting) {
-        for (const name of namesOf(take)) this.#granted.set(name, (this.#granted.get(name) ?? new Set()).add(step))
-        return joint.accept()
-      }
+      if (await waiting) return this.#accept(take)
     } catch (error) {
       if (this.#owner.abortedBy?.code !== 'SUSPENDED') throw error
     } finally {
@@ -120,12 +124,25 @@ export class LimitTakes {
     return new Promise(() => undefined)
   }
 
+  #accept(take: Take): readonly number[] {
+    const { joint, step, isChained } = take
+    const times = joint.accept()
+    const grants = joint.requests.map((request, index) => ({ request, grantedAt: times[index] as number }))
+    if (!this.#wouldRepeatGrant()) this.#chain = grants
+    else if (isChained && this.#chain.length > 0) this.#chain.push(...grants)
+    else this.#chain = []
+    for (const name of namesOf(take)) this.#granted.set(name, (this.#granted.get(name) ?? new Set()).add(step))
+    return times
+  }
+
   #restoreTicket(take: Take): void {
     const { joint, step } = take
     for (const request of joint.requests) {
       const index = this.#tickets.findIndex((stored) => stored[0] === request.id && stored[1] === (step?.name ?? null))
       if (index < 0) continue
       joint.awaited = request
+      // Two busy limits would otherwise send the job back and forth.
+      take.isChained = false
       const [, , old, place] = this.#tickets.splice(index, 1)[0] as StoredTicket
       joint.ticket = place?.ticket
       joint.waits = place?.waits ?? 0
@@ -226,13 +243,23 @@ export class LimitTakes {
     // The next run would spend this take's units on an earlier take, so a loop would never finish.
     if (this.#wouldRepeatGrant(takes.flatMap(namesOf))) return null
     const delayMs = Math.ceil(Math.min(first.dueAt, otherWaitEndsAt) - this.#owner.env.clock.monotonic())
+    const repeatsGrant = this.#wouldRepeatGrant()
+    const refundsChain = repeatsGrant && this.#chain.length > 0 && takes.every(mayRefundChain)
+    if (repeatsGrant && !refundsChain && delayMs <= SECOND_LIMIT_WAIT_MS) return null
     if (this.#keepsSlot(delayMs)) return null
     const tries = new Map(readStored<StoredTry>(this.checkpoints.cache, TRIES_KEY))
     for (const { step } of takes) if (step !== null) tries.set(step.name, this.host?.tryOf(step.name) ?? 1)
     const retries = [...tries].filter(([, attempt]) => attempt > 1)
     const { id, cost } = first.joint.awaited
     const { rank } = first.joint.ticket as LimitTicket
-    return this.#store({ limitWait: { id, cost, rank } }, retries) ? delayMs : null
+    if (!this.#store({ limitWait: { id, cost, rank } }, retries)) return null
+    if (refundsChain) this.#refundChain()
+    return delayMs
+  }
+
+  #refundChain(): void {
+    for (const { request, grantedAt } of this.#chain.splice(0))
+      void this.#owner.env.limits.adjust(request, { kind: 'settle', grantedAt, cost: request.cost, actual: 0 })
   }
 
   /** A retry or a snooze would otherwise present a used ticket, and overtake every waiter. */
@@ -267,7 +294,6 @@ export class LimitTakes {
 
   #keepsSlot(delayMs: number): boolean {
     const { env, job } = this.#owner
-    if (delayMs <= SECOND_LIMIT_WAIT_MS && this.#wouldRepeatGrant()) return true
     if (delayMs <= (this.checkpoints.cache.endsWithLimitWait ? EARLY_MS : 0)) return true
     const maxMs = Math.min(SHORT_WAIT_MS, (job.timeoutMs || Number.POSITIVE_INFINITY) / 2)
     // Under a fast limit every wait is short, and the waiters of a backlog would fill all slots.
