@@ -110,6 +110,7 @@ function toWorkerInfo(
     upMs,
     leaseMs: _leaseMs,
     steps: _steps,
+    limitWaits: _limitWaits,
     definitions: _definitions,
     retentionMs: _retentionMs,
     retentionCounts: _retentionCounts,

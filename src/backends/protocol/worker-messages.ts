@@ -101,6 +101,8 @@ export interface Heartbeat extends WorkerUsage {
   readonly retentionCounts?: RetentionCounts
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
+  /** The jobs that wait in memory for a named limit, with the limit's name. Absent if there are none. */
+  readonly limitWaits?: readonly { readonly id: string; readonly name: string; readonly isSlotLent: boolean }[]
 }
 
 export interface BlobError {

@@ -47,6 +47,9 @@ const parseResource = ({ name, capacity, used }: Fields): readonly ResourceUsage
 const parseBlobError = ({ type, message, isPostponed }: Fields): readonly BlobError[] =>
   isText(type) && isText(message) ? [{ type, message, isPostponed: isPostponed === true }] : []
 
+const parseLimitWait = ({ id, name, isSlotLent }: Fields): NonNullable<Heartbeat['limitWaits']> =>
+  isText(id) && isText(name) ? [{ id, name, isSlotLent: isSlotLent === true }] : []
+
 /** Accepts any kind, so that the problems of a later release are shown too. */
 const isProblem = (value: unknown): value is WorkerProblem =>
   isFields(value) &&
@@ -136,6 +139,7 @@ export function readWorker(
       ...(info.isWaitingForJobs === true ? { isWaitingForJobs: true } : {}),
       ...(Array.isArray(info.unreadableTypes) ? { unreadableTypes: stringsOrEmpty(info.unreadableTypes) } : {}),
       ...(Array.isArray(info.blobErrors) && { blobErrors: info.blobErrors.filter(isFields).flatMap(parseBlobError) }),
+      ...(Array.isArray(info.limitWaits) && { limitWaits: info.limitWaits.filter(isFields).flatMap(parseLimitWait) }),
       ...(Array.isArray(info.problems) && { problems: info.problems.filter(isProblem) }),
       ...(Array.isArray(info.retentionMs) && { retentionMs: info.retentionMs.filter((each) => each !== null) }),
       ...(isCounts(info.retentionCounts) && { retentionCounts: info.retentionCounts }),

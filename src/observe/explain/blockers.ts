@@ -44,6 +44,8 @@ export interface QueueLimits {
 /** The data an explanation uses besides the job record. */
 export interface ExplainContext {
   readonly limit?: LimitWait
+  /** Describes the wait of a running job for a named limit. Absent if there is none. */
+  readonly waitInMemory?: string
   /** The store's clock. */
   readonly nowMs: number
   /** The findings about the store that stop work. Absent if there are none. */

@@ -20,7 +20,7 @@ import { isUnchecked, readStoreFindings } from '../findings/store.ts'
 import { type Blocker, blockersOf, type ExplainContext, type Head, type SequencePosition } from './blockers.ts'
 import { readMismatch } from './entity-status.ts'
 import { readHookStatus } from './hook-status.ts'
-import { readLimitWait } from './limit-status.ts'
+import { describeWaitInMemory, readLimitWait } from './limit-status.ts'
 import { isPinnedForOutput } from './retention-status.ts'
 import { type Runs, runningSteps, stepStatus } from './step-status.ts'
 import { readHeads } from './step-summaries.ts'
@@ -147,6 +147,7 @@ async function readContext(
   const owner = workerList?.workers.find(({ id }) => id === job.workerId)
   const running = runningSteps(job, owner, workerList?.nowMs ?? nowMs)
   const steps = await orNull(readStepStatus(job, backend, { running, attempts }))
+  const waitInMemory = describeWaitInMemory(job, owner, workerList?.nowMs ?? nowMs)
   const invoking = job.state === 'scheduled' ? steps?.steps?.invoking : undefined
   const subJobs = invoking === undefined ? null : await orNull(readSubJobs(job, invoking, reader, levels))
   return {
@@ -159,6 +160,7 @@ async function readContext(
     ...(head !== null && { head }),
     ...(inSequence !== null && { inSequence }),
     ...(mismatch !== null && { mismatch }),
+    ...(waitInMemory !== null && { waitInMemory }),
     lockHolders: locks?.lockHolders ?? [],
     ...steps,
   }

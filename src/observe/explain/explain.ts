@@ -414,7 +414,7 @@ const wasReleased = (attempts: readonly AttemptRecord[]): boolean => attempts.at
 function summarize(
   job: JobRecord,
   attempts: readonly AttemptRecord[],
-  { nowMs, steps, limit }: ExplainContext,
+  { nowMs, steps, limit, waitInMemory }: ExplainContext,
   blockers: readonly Blocker[],
 ): string {
   const attemptText = `attempt ${job.attempts} of ${job.maxAttempts}`
@@ -437,8 +437,9 @@ function summarize(
     case 'queued':
       return readySummary(job, error, reason)
     case 'running': {
+      const wait = waitInMemory === undefined ? '' : `; ${waitInMemory}`
       const cancelled = job.cancelRequested ? '; cancellation was requested' : ''
-      return `${attemptText} is running on ${job.workerId ?? 'a worker'}${cancelled}${reason}`
+      return `${attemptText} is running on ${job.workerId ?? 'a worker'}${cancelled}${reason || wait}`
     }
     case 'retry_wait':
       return `${attemptText} failed with ${error}; retries in ${timeUntilDue}${reason}`

@@ -1,7 +1,7 @@
 /** Reports the use of named limits, and the limit that a job waits for. */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import type { StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
+import type { StoredCheckpoint, StoredJob, StoredWorker } from '../../backends/protocol/index.ts'
 import {
   dropExpiredGrants,
   estimateGrant,
@@ -93,6 +93,14 @@ export async function readLimitWait(
       ? estimateGrant(limit, latestWindows(limit), { rank, cost }, limit.settledPercent) - limit.offsetMs
       : Math.max(runAt, usage.pausedUntil ?? 0)
   return { name: splitLimitId(id).name, cost, ...usage, estimatedStartAt }
+}
+
+/** Describes the wait of a running job, as of its worker's last heartbeat. Returns null if it does not wait. */
+export function describeWaitInMemory(job: StoredJob, owner: StoredWorker | undefined, nowMs: number): string | null {
+  if (job.state !== 'running' || owner === undefined || nowMs - owner.heartbeatAgoMs < (job.startedAt ?? 0)) return null
+  const wait = owner.limitWaits?.find(({ id }) => id === job.id)
+  if (wait === undefined) return null
+  return `it is waiting in memory for the limit '${wait.name}', and ${wait.isSlotLent ? 'has lent' : 'keeps'} its slot`
 }
 
 export function describeLimitWait(wait: LimitWait, nowMs: number): string {

@@ -164,6 +164,12 @@ export class LimitTakes {
         return take.result
       })
     while (take.step?.hasFailed !== true) {
+      // The slot comes first, because a grant would age during that wait.
+      const regained = this.regainSlot()
+      if (regained !== null) {
+        await regained
+        continue
+      }
       const waitMs = await joint.ask(send)
       this.checkpoints.requireActive()
       if (waitMs === 0) return true
@@ -173,7 +179,8 @@ export class LimitTakes {
       const delayMs = Math.max(latestMs, at < (take.expectedAt ?? 0) ? 0 : Math.floor((at - take.since) / 10))
       take.expectedAt = at + latestMs
       take.dueAt = clock.monotonic() + delayMs
-      this.host?.onChange()
+      if (this.host === null) this.offerSlot()
+      else this.host.onChange()
       await this.#waited.runDuring(limits.watch.sleep(joint.awaited.id, ticket, delayMs, this.#sleepers))
       take.dueAt = null
     }
@@ -303,7 +310,29 @@ export class LimitTakes {
     return true
   }
 
+  /** Called if the run waits for its takes, and stays in memory. A short wait is not worth the wait for a slot. */
+  offerSlot(): void {
+    const { clock, limitSlots } = this.#owner.env
+    const [takes, soon] = [this.#awaited, clock.monotonic() + SHORT_WAIT_MS]
+    if (takes[0] === undefined || takes.some(({ dueAt }) => dueAt === null || dueAt <= soon)) return
+    limitSlots?.onWaiting(this.#owner, splitLimitId(takes[0].joint.awaited.id).name)
+  }
+
+  /** Must precede whatever lets the handler continue. Returns null unless the slot is lent. */
+  regainSlot(): Promise<void> | null {
+    const regained = this.#owner.env.limitSlots?.regain(this.#owner) ?? null
+    if (regained === null) return null
+    this.#owner.activity?.pauseDuring(regained)
+    return this.#waited.runDuring(regained)
+  }
+
+  /** Called if the handler has continued by itself, or the run is over. */
+  takeSlotBack(): void {
+    this.#owner.env.limitSlots?.takeBack(this.#owner)
+  }
+
   stop(): void {
+    this.takeSlotBack()
     for (const wake of this.#sleepers) wake()
   }
 }

@@ -12,6 +12,8 @@ interface PendingResult {
 export class OrderedResults {
   /** The highest number that has been delivered. */
   highest = 0
+  /** Returns a promise if the next result must wait for it. */
+  beforeResult: (() => Promise<void> | null) | null = null
   readonly #defer: Timers['defer']
   /** Sorted in descending order, so the next result is the last element. */
   readonly #waiting: PendingResult[] = []
@@ -54,7 +56,9 @@ export class OrderedResults {
     this.#isScheduled = true
     this.#defer(() => {
       this.#isScheduled = false
-      this.#deliverNext()
+      const pause = this.isEmpty ? null : this.beforeResult?.()
+      if (pause == null) this.#deliverNext()
+      else void pause.then(() => this.#schedule())
     })
   }
 

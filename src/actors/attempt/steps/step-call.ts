@@ -126,8 +126,11 @@ export class StepCall {
     this.#skipBackoff()
   }
 
-  /** Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint. */
-  async runToOutcome(firstTry: number): Promise<StepOutcome> {
+  /**
+   * Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint.
+   * A try can time out while the run has lent its slot, so `regainSlot` follows each failure.
+   */
+  async runToOutcome(firstTry: number, regainSlot: () => Promise<void> | null): Promise<StepOutcome> {
     const { owner, name } = this.#parts
     for (let attempt = firstTry; ; attempt += 1) {
       this.attempt = attempt
@@ -143,6 +146,8 @@ export class StepCall {
         owner.updates.output?.withdraw(name)
         const signalCheck = owner.abortIfSignalled?.() ?? null
         if (signalCheck !== null) await signalCheck
+        const regained = regainSlot()
+        if (regained !== null) await regained
         const failure = failureOf(error, owner.env.clock)
         const delayMs = this.#backoffAfter(failure, attempt)
         if (delayMs === null) throw error

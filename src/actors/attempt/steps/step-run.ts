@@ -214,8 +214,11 @@ export class StepRun implements RunningSteps {
       tryOf: (name) => (this.#running.get(name) as StepCall).attempt,
       onChange: () => this.#suspender.checkIdle(),
     })
+    this.#checkpoints.order.beforeResult = this.#regainSlot
     return this.#suspender.takes.take(requests, step)
   }
+
+  readonly #regainSlot = (): Promise<void> | null => this.#suspender.takes?.regainSlot() ?? null
 
   takeCredit(): number {
     return this.#suspender.takes?.takeCredit() ?? 0
@@ -416,7 +419,8 @@ export class StepRun implements RunningSteps {
     const startedAt = clock.monotonic()
     this.#running.set(name, call)
     try {
-      const { value, failure, tries = 1 } = await call.runToOutcome(firstTryOf(this.#checkpoints.cache, name))
+      const firstTry = firstTryOf(this.#checkpoints.cache, name)
+      const { value, failure, tries = 1 } = await call.runToOutcome(firstTry, this.#regainSlot)
       this.#suspender.takes?.thrownSteps.delete(name)
       const durationMs = Math.round(clock.monotonic() - startedAt)
       if (this.#checkpoints.barrier !== null) await this.#checkpoints.barrier

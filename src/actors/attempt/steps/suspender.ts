@@ -58,6 +58,7 @@ export class Suspender {
   }
 
   onCalled(name: string): void {
+    this.takes?.takeSlotBack()
     this.#pendingCalls += 1
     if (this.#owner.abortedBy === null) this.#pendingNames.add(name)
     // Unless a call has returned since the abort, the abort may have interrupted the code before this call.
@@ -123,7 +124,10 @@ export class Suspender {
   #suspendForLimit(takes: LimitTakes): void {
     if (this.waits.endReadyWaits()) return
     const delayMs = takes.prepareSuspension(Math.min(...this.waits.list.filter(isActive).map(({ endsAt }) => endsAt)))
-    if (delayMs === null) return
+    if (delayMs === null) {
+      takes.offerSlot()
+      return
+    }
     const reason = abortReason(
       'SUSPENDED',
       'the job waits for a limit and will resume in a later run',

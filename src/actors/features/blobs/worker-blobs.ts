@@ -3,11 +3,11 @@
 import { isBlobRef } from '../../../backends/value/blob-ref.ts'
 import type { WorkerProblem } from '../../../core/worker-problem.ts'
 import type { JobActor, StartGate } from '../../attempt/job-actor.ts'
+import { LentSlots } from '../../dispatch/lent-slots.ts'
 import { type Blobs, loadField } from '../../kernel/blobs.ts'
 import type { ServiceHost, WorkerService } from '../../worker-service.ts'
 import { AttemptBlobs } from './attempt-blobs.ts'
 import { FailedUploads } from './failed-uploads.ts'
-import { LentSlots } from './lent-slots.ts'
 
 /** The input is loaded in the job's slot, so memory follows the slots and not the prefetched jobs. */
 export const loadBlobInput: StartGate = (actor) => (isBlobRef(actor.job.payload) ? load(actor) : null)
@@ -26,6 +26,7 @@ export function serveBlobs(
 ): WorkerService {
   const { jobs, slots } = dispatcher
   const failedUploads = new FailedUploads(heartbeatNow)
+  // A handler can run other code during an upload, and lending would then exceed `concurrency`. It is therefore opt-in.
   if (lendsSlots)
     jobs.addHooks({ slots: dispatcher.attach(new LentSlots(slots, jobs.withoutSlot, () => dispatcher.wake())) })
   return {

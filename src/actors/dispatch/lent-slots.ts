@@ -1,14 +1,11 @@
 /**
- * Lends the slot of a running handler to other jobs while the handler waits for the blob store. The handler keeps its
- * other resources, and gets the next free slot before any new job does.
- *
- * A handler can run other code while one of its calls waits, and the worker cannot see that code. Lending could then
- * exceed `concurrency`, so it needs the option `lendSlots`.
+ * Lends the slot of a running handler to other jobs while the handler waits for the blob store or a named limit. The
+ * handler keeps its other resources, and gets the next free slot before any new job does.
  */
-import type { TimerHandle } from '../../../core/clock.ts'
-import type { AttemptOwner, SlotLender } from '../../attempt/attempt-owner.ts'
-import type { JobListener } from '../../dispatch/collaborators.ts'
-import type { Slots } from '../../dispatch/slots.ts'
+import type { TimerHandle } from '../../core/clock.ts'
+import type { AttemptOwner, SlotLender } from '../attempt/attempt-owner.ts'
+import type { JobListener } from './collaborators.ts'
+import type { Slots } from './slots.ts'
 
 export class LentSlots implements SlotLender, JobListener {
   readonly #lenders = new Set<AttemptOwner>()
@@ -28,6 +25,8 @@ export class LentSlots implements SlotLender, JobListener {
   }
 
   lend(attempt: AttemptOwner): void {
+    // An upload and a take of one handler can wait at the same time.
+    if (this.withoutSlot.has(attempt)) return
     this.#lenders.add(attempt)
     this.withoutSlot.add(attempt)
     this.slots.running -= 1

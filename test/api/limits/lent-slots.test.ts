@@ -1,0 +1,126 @@
+/** Tests the slots of handlers that wait in memory for a named limit. */
+import { handle, handleBatch, type JobContext } from 'holdfast'
+import { expect, test } from 'vitest'
+import { limitScene, mail, type Sync, sync, tenantLimit } from './limit-scene.ts'
+
+const ownKey = (n: number): string => `tenant-${n}`
+
+async function page(key: string, ctx: Pick<JobContext, 'take'>, per = '1h'): Promise<void> {
+  for (const _ of [1, 2]) await ctx.take(tenantLimit(1, per), { key })
+}
+
+test.each([
+  [1, 0],
+  [2, 1],
+  [5, 2],
+])('a worker with %i slots lends %i, and explains each wait', async (concurrency, lent) => {
+  const { hf, wait, pass, start, enqueue, counts, sendsMail } = limitScene()
+  const jobs = await enqueue(20, ownKey)
+  await start((key, ctx) => page(key, ctx), { concurrency })
+  expect(await sendsMail()).toBe(lent > 0)
+  const explained = await wait(Promise.all(jobs.map(({ id }) => hf.explain(id))))
+  const count = (text: string) => explained.filter(({ summary }) => summary.includes(text)).length
+  expect([count("limit 'tenant', and has lent"), count("limit 'tenant', and keeps")]).toEqual([
+    lent,
+    concurrency - lent,
+  ])
+  expect(count('all worker slots are in use')).toBe(20 - concurrency)
+  for (const _ of [1, 2, 3, 4]) await wait(hf.enqueue(mail, 60_000))
+  await pass(3_000)
+  expect(await counts()).toMatchObject({ running: concurrency + lent })
+})
+
+test('gives no handler more runs than the concurrency, even after it has prefetched', async () => {
+  const { io, pass, start, enqueue, counts } = limitScene()
+  let [open, most] = [0, 0]
+  await enqueue(140, (n) => (n < 100 ? 'quick' : ownKey(n)))
+  const run: Sync = async (key, ctx) => {
+    open += 1
+    most = Math.max(most, open)
+    await (key === 'quick' ? io(1) : page(key, ctx, '2s'))
+    open -= 1
+  }
+  await start(run, { concurrency: 4 })
+  await pass(30_000)
+  expect([most, (await counts()).completed]).toEqual([4, 140])
+})
+
+test('runs another tenant while the handler is below the concurrency', async () => {
+  const { hf, pass, start, enqueue, completesSoon } = limitScene()
+  await enqueue(7, ownKey)
+  await start((key, ctx) => key === 'other' || page(key, ctx))
+  await pass(2_000)
+  expect(await completesSoon(hf.enqueue(sync, 'other'))).toBe(true)
+})
+
+/** One job holds a slot, and a mail takes the slot of the job that runs `lender`. */
+async function lendToMail(lender: Sync, mailMs: number) {
+  const scene = limitScene()
+  const worker = await scene.start((key, ctx) => (key === 'holder' ? page(key, ctx) : lender(key, ctx)), {
+    concurrency: 2,
+  })
+  await scene.enqueue(1, () => 'holder')
+  await scene.pass(100)
+  const { id } = await scene.wait(scene.hf.enqueue(sync, 'lender'))
+  await scene.wait(scene.hf.enqueue(mail, mailMs))
+  return { ...scene, worker, id }
+}
+
+test.each<[string, Sync]>([
+  ['a grant', (key, ctx) => page(key, ctx, '2s')],
+  ['the timeout of a step', (key, ctx) => ctx.step('page', () => page(key, ctx), { timeout: '2s' }).catch(() => null)],
+  ['a sleep', (key, ctx) => Promise.race([page(key, ctx), ctx.sleep('enough', '2s')])],
+])('regains a slot before it continues after %s', async (_, run) => {
+  let hasContinued = false
+  const { pass, counts } = await lendToMail(async (key, ctx) => {
+    await run(key, ctx)
+    hasContinued = true
+  }, 4_000)
+  await pass(3_500)
+  expect([hasContinued, (await counts()).running]).toEqual([false, 3])
+  await pass(1_000)
+  expect(hasContinued).toBe(true)
+})
+
+test('continues without a slot after the call deadline', async () => {
+  const { pass, counts } = await lendToMail((key, ctx) => page(key, ctx, '2s'), 120_000)
+  await pass(60_000)
+  expect(await counts()).toMatchObject({ completed: 1, running: 2 })
+})
+
+test('has the same number of slots after a lender is cancelled', async () => {
+  const { hf, wait, pass, counts, id } = await lendToMail((key, ctx) => page(key, ctx), 2_000)
+  await pass(1_000)
+  await wait(hf.cancel(id))
+  for (const _ of [1, 2]) await wait(hf.enqueue(mail, 60_000))
+  await pass(5_000)
+  expect(await counts()).toMatchObject({ cancelled: 1, completed: 1, running: 2, queued: 1 })
+})
+
+test('waits for a lender during a shutdown', async () => {
+  const { hf, wait, pass, worker, id } = await lendToMail((key, ctx) => page(key, ctx, '3s'), 1)
+  await pass(1_000)
+  await wait(worker.stop())
+  expect(await wait(hf.get(id))).toMatchObject({ state: 'completed' })
+})
+
+test.each([
+  [2, false],
+  [3, true],
+])('keeps the needs of a lender: with %i connections, a third job runs: %s', async (db, runs) => {
+  const { hf, wait, enqueue, sendsMail } = limitScene()
+  const needs = { db: 1 }
+  await enqueue(2, ownKey)
+  const handlers = [handle(sync, (key, ctx) => page(key, ctx), { needs }), handle(mail, () => null, { needs })]
+  await wait(hf.worker({ handlers, concurrency: 2, resources: { db } }))
+  expect(await sendsMail()).toBe(runs)
+})
+
+test('does not lend the slot of a batch', async () => {
+  const { hf, wait, pass, enqueue, mailer, sendsMail } = limitScene()
+  await enqueue(2)
+  const handlers = [handleBatch(sync, (_, ctx) => page('acme', ctx), { size: 1 }), mailer]
+  await wait(hf.worker({ handlers, concurrency: 2 }))
+  await pass(2_000)
+  expect(await sendsMail()).toBe(false)
+})
