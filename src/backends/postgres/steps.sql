@@ -117,6 +117,7 @@ CROSS JOIN LATERAL (
 
 -- name: step_list
 -- Lists one page of a job's checkpoints, limited by count and size, with the number of its `last` one.
+-- If `bytes` is 0, the values of an unfinished job are empty.
 --! rows: query integer, id text, after integer, bytes bigint, limit bigint
 SELECT input.query, page.number, page.at, page.head, page.value, page.last
 FROM :input_rows
@@ -128,7 +129,7 @@ CROSS JOIN LATERAL (
       sum(length(step.value)) OVER (ORDER BY step.number) - length(step.value) AS bytes_before
     FROM (
       -- The job's checkpoints, whether it is unfinished or archived.
-      SELECT stored.number, stored.at, stored.head, stored.value
+      SELECT stored.number, stored.at, stored.head, CASE WHEN input.bytes = 0 THEN '' ELSE stored.value END AS value
       FROM holdfast.job_step AS stored
       WHERE stored.job_seq = @seq_of_input
       UNION ALL
@@ -140,7 +141,7 @@ CROSS JOIN LATERAL (
     -- This also drops archived signals and replays, whose `number` is NULL.
     WHERE step.number > input.after
   ) AS remaining
-  WHERE bytes_before < input.bytes
+  WHERE bytes_before < greatest(input.bytes, 1)
   ORDER BY number
   LIMIT input."limit"
 ) AS page

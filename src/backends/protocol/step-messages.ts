@@ -109,7 +109,8 @@ export interface JobSteps {
 export interface StepProtocol {
   /** An entry is null if the job does not exist. */
   'job.steps': {
-    request: { readonly queries: readonly StepQuery[] }
+    /** With `headsOnly`, the reply for an unfinished job has empty checkpoint values and no signals. */
+    request: { readonly queries: readonly StepQuery[]; readonly headsOnly?: boolean }
     reply: { readonly jobs: readonly (JobSteps | null)[]; readonly nowMs: number }
   }
   /** The replays of each finished job, or `WITH_CALLER`, oldest first. A replay stays listed after it is deleted. */

@@ -97,9 +97,9 @@ LIMIT 1
 
 -- name: step_list
 -- Lists one page of a job's checkpoints, with the number of its `last` one.
--- Pages are not limited by size here, because the rows do not cross a network.
+-- Pages are not limited by size here, because the rows do not cross a network. If `bytes` is 0, the values are empty.
 SELECT
-  :query AS query, @step_number(seq) AS number, at, head, value,
+  :query AS query, @step_number(seq) AS number, at, head, CASE WHEN :bytes = 0 THEN '' ELSE value END AS value,
   (
     SELECT @step_number(max(seq))
     FROM holdfast_job_step

@@ -18,10 +18,12 @@ import { batchesOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { headOf } from '../../rules/steps/checkpoint.ts'
 import { type Group, groupSignal, groupTrigger } from '../../rules/steps/sub-jobs.ts'
+import type { CancelledWaiters } from '../limits/cancelled-waiters.ts'
 import type { States } from './group-scan.ts'
 
 export interface GroupStoreContext {
   readonly backend: BackendActor
+  readonly limitWaiters: CancelledWaiters
   readonly retention: Retention
   /** Aborts the signal of a job if it is running in this process. */
   readonly cancelRunning: (id: JobId) => void
@@ -116,12 +118,12 @@ export class GroupStore {
 
   /** Cancels sub-jobs. Without `force`, a running job is only asked to stop, and the result is then false. */
   async cancel(group: Group, allIds: readonly JobId[], force = false, wait: LockWait = {}): Promise<boolean> {
-    const { backend, retention, beforeFailure, cancelRunning, onFinished } = this.#context
+    const { backend, retention, beforeFailure, cancelRunning, onFinished, limitWaiters } = this.#context
     const retentionMs = retentionIn(retention, queueOf(group.idPrefix)).cancelledMs
     const outcomeIfRunning = force ? 'cancelled' : 'requested'
     let haveStopped = true
     for (const ids of batchesOf(allIds, BATCH_SIZE)) {
-      await beforeFailure(ids)
+      const [waiters] = await Promise.all([limitWaiters.findByIds(ids), beforeFailure(ids)])
       const { outcomes } = await backend.ask('job.cancel', { ids, force, retentionMs, ...wait })
       for (const [index, id] of ids.entries()) {
         const outcome = outcomes[index]
@@ -129,6 +131,7 @@ export class GroupStore {
         if (outcome === 'cancelled') onFinished(id)
         if (outcome === 'requested') haveStopped = false
       }
+      await limitWaiters.remove(waiters)
     }
     return haveStopped
   }

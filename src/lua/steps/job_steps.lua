@@ -4,6 +4,7 @@
 --! args:
 --!   max_values  the most checkpoints and signals in the reply
 --!   bytes_max   the size at which the reply is full
+--!   heads_only  1 to omit the signals, and the values of the checkpoints
 --! args per job:
 --!   id
 --!   after  the checkpoint number to start after
@@ -27,7 +28,7 @@ local function append_value(list, field_prefix, number, id)
   local text = redis.call('HGET', Key.steps, StepFieldName.of(field_prefix, number, id))
   if not text then return end -- a job that inherited only some checkpoints of another job has gaps
   list[#list + 1] = number
-  list[#list + 1] = text
+  list[#list + 1] = heads_only == '1' and string.match(text, '^[^\n]*\n') or text
   bytes, value_count = bytes + #text, value_count + 1
 end
 
@@ -51,7 +52,7 @@ local function read_page(id, after)
     append_value(checkpoints, StepField.CHECKPOINT, number, id)
   end
   -- Signals are not paged: a page has all of them, even if the reply is full.
-  for signal_number in StepHeader.each_number(header.unconsumed) do
+  for signal_number in StepHeader.each_number(heads_only == '1' and '' or header.unconsumed) do
     append_value(signals, StepField.SIGNAL, signal_number, id)
   end
   return { checkpoints, number < header.last and 1 or 0, signals, header.signal_count, is_archived and run }

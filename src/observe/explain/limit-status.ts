@@ -28,7 +28,7 @@ export interface LimitUsage {
   readonly key: string | null
   /** The units that count in each window, with the numbers of the latest call. */
   readonly windows: readonly { readonly limit: number; readonly perMs: number; readonly used: number }[]
-  /** The total cost of the takes that wait. A cancelled job counts until it nears the front. */
+  /** The total cost of the takes that wait. A removed job counts until it nears the front. */
   readonly waiting: number
   /** The end of the pause in epoch milliseconds, or null if the key is not paused. */
   readonly pausedUntil: number | null

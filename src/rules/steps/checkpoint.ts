@@ -3,7 +3,7 @@
  * records that users see. A wait has two checkpoints with the same name: its start and its end.
  */
 import { decodeForDisplay } from '../../backends/codec.ts'
-import type { LimitRank, StoredCheckpoint } from '../../backends/protocol/index.ts'
+import type { LimitRank, LimitTicket, StoredCheckpoint } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId } from '../../core/job.ts'
 import type { StepKind, StepOutcome, StepRecord } from '../../definitions/step.ts'
@@ -49,6 +49,8 @@ export interface StepHead {
   readonly isShutdown?: true
   /** Set in the bookkeeping checkpoint of a run that ended to wait for a named limit. */
   readonly limitWait?: { readonly id: string; readonly cost: number; readonly rank?: LimitRank }
+  /** Set beside `limitWait`: the job's places in waiting lists. A client without the codec can read them here. */
+  readonly limitTickets?: readonly (readonly [id: string, ticket: LimitTicket])[]
   /** Set in a bookkeeping checkpoint: whether the code that continues the job lacks this call of `ctx.patched`. */
   readonly patch?: { readonly marker: string; readonly isIgnored: boolean }
   /** Set in a bookkeeping checkpoint of a replay: the job from whose id the idempotency keys of steps are derived. */

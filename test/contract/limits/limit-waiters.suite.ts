@@ -62,6 +62,34 @@ export function limitWaitersSuite({ harness }: SuiteContext): void {
     expect(await due()).toBeUndefined()
   })
 
+  it('removes a cancelled backlog without a worker, and readies the job behind it', async () => {
+    const hf = await harness().connect({ keepCancelled: 0 })
+    const handlers = [handle(call, (_, ctx) => ctx.take(hourly(1)))]
+    const metadata = { campaign: 1 }
+    await hf.take(hourly(1))
+    await hf.enqueueMany(Array.from({ length: 20 }, () => ({ job: call, input: 'ad', options: { metadata } })))
+    await hf.runUntilEmpty({ handlers })
+    const { id } = await hf.enqueue(call, 'receipt')
+    await hf.runUntilEmpty({ handlers })
+    await hf.cancelMany({ metadata })
+    expect(await hf.limitUsage(hourly(1))).toMatchObject({ waiting: 1 })
+    expect(await hf.get(id)).toMatchObject({ state: 'queued' })
+    expect((await hf.health()).warnings.filter(({ limit }) => limit)).toEqual([])
+  })
+
+  it('reads the heads of checkpoints without values or signals', async () => {
+    const [hf, raw] = [await harness().connect(), await harness().raw()]
+    const { id } = await hf.enqueue(call, 'text')
+    const handler = handle(call, (text, ctx) => ctx.step('echo', () => text).then(() => ctx.sleep('nap', '1h')))
+    await hf.runUntilEmpty({ handlers: [handler] })
+    await hf.signal(id, 'unread', 1)
+    const queries = [{ id, after: 0 }]
+    const [whole] = (await raw.call('job.steps', { queries })).jobs
+    expect((await raw.call('job.steps', { queries, headsOnly: true })).jobs).toEqual([
+      { ...whole, steps: whole?.steps.map((step) => ({ ...step, value: '' })), signals: [] },
+    ])
+  })
+
   it('forgets an idle key', async () => {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     await hf.take(hourly(1), { key: 'idle' })
@@ -97,6 +125,8 @@ export function limitWaitersSuite({ harness }: SuiteContext): void {
         if (change?.kind !== 'take') return
         if (waitMs === 0) later.push({ kind: 'settle', grantedAt: at, cost: change.cost, actual: below(7) })
         else if (ticket && below(6) === 0) later.push({ kind: 'leave', ticket, job: change.job ?? '', isGone: true })
+        else if (ticket && below(4) === 0)
+          later.push({ kind: 'leave', ticket, job: change.job ?? '', isCancelled: true })
         else if (ticket) later.push({ ...change, ticket, epoch: ticket.epoch + below(2) })
       })
     }

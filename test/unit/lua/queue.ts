@@ -362,7 +362,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     signal_finished: ['r1', 'other key'],
     signal_forward: ['r1', 'lane/n9', '1'],
     signal_keep: ['1000', 'r1', 'kept', '"paid"', 'j1'],
-    job_steps: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
+    job_steps: [9, 1000, 0, ...everyId.flatMap((id) => [id, 0])],
     job_ack_and_claim: [
       ...[5, WORKER, 'n3', 60_000, 0],
       ...[1, 1, 1, acks.length],

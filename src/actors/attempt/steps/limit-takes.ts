@@ -21,6 +21,8 @@ const SECOND_LIMIT_WAIT_MS = 300_000
 /** The tickets are stored like the receipt of an enqueue, which every release can read. */
 const TICKETS_KEY = '~limits'
 const TRIES_KEY = '~limits/tries'
+/** Bounds the head of a checkpoint. After a cancellation, the limit's checks remove the entries of further takes. */
+const HEAD_TICKETS_MAX = 50
 
 /** The try of a step in which a take was called. */
 export interface TakingStep {
@@ -259,7 +261,11 @@ export class LimitTakes {
     const retries = [...tries].filter(([, attempt]) => attempt > 1)
     const { id, cost } = first.joint.awaited
     const { rank } = first.joint.ticket as LimitTicket
-    if (!this.#store({ limitWait: { id, cost, rank } }, retries)) return null
+    const limitTickets = [
+      ...takes.map(({ joint }) => [joint.awaited.id, joint.ticket as LimitTicket] as const),
+      ...this.#tickets.flatMap(([limitId, , , place]) => (place ? [[limitId, place.ticket] as const] : [])),
+    ].slice(0, HEAD_TICKETS_MAX)
+    if (!this.#store({ limitWait: { id, cost, rank }, limitTickets }, retries)) return null
     if (refundsChain) this.#refundChain()
     return delayMs
   }
@@ -276,7 +282,7 @@ export class LimitTakes {
   }
 
   /** Returns false if the job has no room for more bookkeeping. */
-  #store(head: Pick<StepHead, 'limitWait'>, tries: readonly StoredTry[]): boolean {
+  #store(head: Pick<StepHead, 'limitWait' | 'limitTickets'>, tries: readonly StoredTry[]): boolean {
     const waiting = this.#awaited.filter(({ joint }) => joint.ticket !== undefined)
     const tickets = [
       ...waiting.map(({ joint: { awaited, ticket, waits }, step, since, expectedAt }) => [

@@ -154,12 +154,14 @@ const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalCount: 0
 
 export function readSteps(
   jobs: ReadonlyMap<string, JobRow>,
-  { queries }: Request<'job.steps'>,
+  { queries, headsOnly }: Request<'job.steps'>,
   nowMs: number,
 ): Reply<'job.steps'> {
   const read = ({ id, after }: StepQuery): JobSteps | null => {
     const row = jobs.get(id)
-    return row === undefined ? null : (row.view.steps?.read(after) ?? NO_STEPS)
+    if (row === undefined) return null
+    const page = row.view.steps?.read(after) ?? NO_STEPS
+    return headsOnly ? { ...page, steps: page.steps.map((step) => ({ ...step, value: '' })), signals: [] } : page
   }
   return { jobs: queries.map(read), nowMs }
 }

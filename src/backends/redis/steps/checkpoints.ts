@@ -41,13 +41,17 @@ import {
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession, splitJobId } from '../session.ts'
 import { valueArgument } from '../value-argument.ts'
 
-export async function steps(session: RedisSession, { queries }: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
+export async function steps(
+  session: RedisSession,
+  { queries, headsOnly }: Request<'job.steps'>,
+): Promise<Reply<'job.steps'>> {
   const jobs: (JobSteps | null)[] = queries.map(() => null)
   let nowMs = 0
   const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
     for (let readCount = 0; readCount < items.length; ) {
       const batch = items.slice(readCount, readCount + BATCH.reads)
-      const args = [STEPS_PAGE, BATCH.bytes, ...batch.flatMap(({ item, idInQueue }) => [idInQueue, item.after])]
+      const perJob = batch.flatMap(({ item, idInQueue }) => [idInQueue, item.after])
+      const args = [STEPS_PAGE, BATCH.bytes, headsOnly ? 1 : 0, ...perJob]
       const [now, ...pages] = listOf(await session.runOnJobs('job_steps', queue, args, hasMissingEntry))
       for (const [position, { item, idInQueue, index }] of batch.slice(0, pages.length).entries()) {
         const page = await withArchivedSteps({ session, queue }, idInQueue, item.after, pages[position] ?? null)
@@ -64,7 +68,7 @@ export async function steps(session: RedisSession, { queries }: Request<'job.ste
 }
 
 function withArchivedSteps(context: QueueContext, id: string, after: number, reply: RedisReply): Promise<RedisReply> {
-  const args = [STEPS_PAGE, BATCH.bytes, id, after]
+  const args = [STEPS_PAGE, BATCH.bytes, 0, id, after]
   return withArchived(context, id, reply, {
     kinds: ValueKind.CHECKPOINT,
     runOf: (row) => row && listOf(row)[4],

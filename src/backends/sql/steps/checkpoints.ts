@@ -116,13 +116,13 @@ const PAGE_BYTES = 512 * 1024
 const REPLY_BYTES = 16 * PAGE_BYTES
 
 /** Uses three statements in one round trip for any number of jobs, because many suspended jobs may resume at once. */
-export function* steps({ queries }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
-  const bytes = Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
+export function* steps({ queries, headsOnly }: Request<'job.steps'>): Plan<Reply<'job.steps'>> {
+  const bytes = headsOnly ? 0 : Math.min(PAGE_BYTES, Math.ceil(REPLY_BYTES / queries.length))
   const pages = queries.map(({ id, after }, query) => ({ query, id, after, bytes, limit: STEPS_PAGE }))
   // Read the signal count first. A signal that arrives after it causes at worst one extra wake-up.
   const foundJobs = yield* defer(read<StepJobRow>('step_find_job', pages))
   const foundSteps = yield* defer(read<StepRow>('step_list', pages))
-  const foundSignals = yield* defer(read<SignalRow>('signal_list', pages))
+  const foundSignals = yield* defer(read<SignalRow>('signal_list', headsOnly ? [] : pages))
   const jobRows = yield* foundJobs
   const jobsById = new Map(jobRows.map((job) => [job.id, job]))
   const stepsByQuery = groupBy(yield* foundSteps, (row) => row.query)

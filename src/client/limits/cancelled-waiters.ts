@@ -1,0 +1,63 @@
+/**
+ * Removes cancelled jobs from the waiting lists of named limits, so that the jobs behind them get earlier times. A
+ * failure never fails the cancellation: the limit's own checks drop such entries later.
+ */
+import { type LimitCalls, mergeItems } from '../../actors/attempt/limits/limit-calls.ts'
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
+import type { JobSteps, LimitTicket, StepQuery, StoredJob } from '../../backends/protocol/index.ts'
+import type { JobId } from '../../core/job.ts'
+import { headOf, type StepHead } from '../../rules/steps/checkpoint.ts'
+
+interface Waiter {
+  readonly job: JobId
+  readonly limitId: string
+  readonly ticket: LimitTicket
+}
+
+/** A waiter has run before. It is `queued` once it has been woken. */
+const mayWait = (job: StoredJob | null): job is StoredJob =>
+  (job?.state === 'scheduled' || job?.state === 'queued') && Boolean(job.leaseEpoch)
+
+export class CancelledWaiters {
+  readonly #readHeads: (query: StepQuery) => Promise<JobSteps | null>
+
+  constructor(
+    private readonly backend: BackendActor,
+    private readonly limits: LimitCalls,
+  ) {
+    this.#readHeads = mergeItems(async (queries) => (await backend.ask('job.steps', { queries, headsOnly: true })).jobs)
+  }
+
+  /** Call this before the cancellation, which may delete the checkpoints. */
+  async find(jobs: readonly (StoredJob | null)[]): Promise<readonly Waiter[]> {
+    return (await Promise.all(jobs.filter(mayWait).map((job) => this.#read(job).catch(() => [])))).flat()
+  }
+
+  async findByIds(ids: readonly JobId[]): Promise<readonly Waiter[]> {
+    const reply = await this.backend.ask('job.get', { ids, ...WITHOUT_VALUES }).catch(() => null)
+    return this.find(reply?.jobs ?? [])
+  }
+
+  /** Waits for the wake-ups too, because the caller may be a command that exits next. */
+  async remove(waiters: readonly Waiter[]): Promise<void> {
+    if (waiters.length === 0) return
+    await Promise.allSettled(
+      waiters.map(({ job, limitId, ticket }) =>
+        this.limits.send({ id: limitId, windows: [] }, { kind: 'leave', ticket, job, isCancelled: true }),
+      ),
+    )
+    await this.limits.waker.flush()
+  }
+
+  async #read({ id: job, leaseEpoch }: StoredJob): Promise<readonly Waiter[]> {
+    let wait: StepHead | undefined
+    for (let after: number | undefined = 0; after !== undefined; ) {
+      const page: JobSteps | null = await this.#readHeads({ id: job, after })
+      wait = page?.steps.map(headOf).findLast(({ limitWait }) => limitWait) ?? wait
+      after = page?.more ? page.steps.at(-1)?.number : undefined
+    }
+    if (wait?.limitTickets === undefined || wait.leaseEpoch !== leaseEpoch) return []
+    return wait.limitTickets.map(([limitId, ticket]) => ({ job, limitId, ticket }))
+  }
+}
