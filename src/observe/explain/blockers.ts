@@ -46,6 +46,8 @@ export interface ExplainContext {
   readonly limit?: LimitWait
   /** Describes the wait of a running job for a named limit. Absent if there is none. */
   readonly waitInMemory?: string
+  /** True if the job has freed its slot for a named limit, even if it has been woken since. */
+  readonly isLimitWaiter?: boolean
   /** The store's clock. */
   readonly nowMs: number
   /** The findings about the store that stop work. Absent if there are none. */
@@ -469,6 +471,14 @@ function backlogBlockers({ queue, type }: JobRecord, { ahead, workers }: Explain
     blockers.push({ kind: 'behind', ahead: ahead.count, isMore, text })
   }
   return blockers
+}
+
+/** True if a named limit has units for its waiter, which go unused because every worker is busy. */
+export function missesQuota(job: JobRecord, context: ExplainContext): boolean {
+  const { isLimitWaiter, limit } = context
+  if (isLimitWaiter !== true || limit?.pausedUntil != null) return false
+  if (limit?.windows.some((window) => window.used + limit.cost > window.limit)) return false
+  return backlogBlockers(job, context).some(({ kind }) => kind === 'busy')
 }
 
 function ownerBlockers(job: JobRecord, { nowMs, workers }: ExplainContext): readonly Blocker[] {

@@ -20,7 +20,7 @@ import { isUnchecked, readStoreFindings } from '../findings/store.ts'
 import { type Blocker, blockersOf, type ExplainContext, type Head, type SequencePosition } from './blockers.ts'
 import { readMismatch } from './entity-status.ts'
 import { readHookStatus } from './hook-status.ts'
-import { describeWaitInMemory, readLimitWait } from './limit-status.ts'
+import { describeWaitInMemory, lastLimitWait, readLimitWait } from './limit-status.ts'
 import { isPinnedForOutput } from './retention-status.ts'
 import { type Runs, runningSteps, stepStatus } from './step-status.ts'
 import { readHeads } from './step-summaries.ts'
@@ -193,6 +193,7 @@ async function readStepStatus(job: StoredJob, backend: BackendActor, runs: Runs)
   return {
     ...(steps !== null && { steps }),
     ...(limit !== null && { limit }),
+    ...(lastLimitWait(job, heads.steps) !== undefined && { isLimitWaiter: true }),
     interruptions: countInterruptions(runs.attempts, heads.steps),
   }
 }

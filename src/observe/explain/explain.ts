@@ -21,7 +21,7 @@ import { INTERRUPTIONS_MAX } from '../../rules/steps/interruptions.ts'
 import { ADVICE as FINDING_ADVICE, type Finding } from '../findings/finding.ts'
 import { LOADING_ADVICE } from '../findings/rules.ts'
 import { adviceForProblem } from '../findings/worker-problems.ts'
-import { type Blocker, blockersOf, type ExplainContext } from './blockers.ts'
+import { type Blocker, blockersOf, type ExplainContext, missesQuota } from './blockers.ts'
 import { describeEntityJob } from './entity-status.ts'
 import { describeHooks, type HookStatus } from './hook-status.ts'
 import { describeLimitWait, type LimitWait } from './limit-status.ts'
@@ -193,7 +193,8 @@ export function explainJob(job: JobRecord, attempts: readonly AttemptRecord[], c
   const isFailureRelevant = job.state === 'retry_wait' || job.state === 'queued' || isCancelledWithParent(job)
   const code = job.dlqCode ?? (isFailureRelevant ? job.lastFailure?.code : undefined)
   const advice =
-    adviceForBlockers(blockers) ?? (code === undefined ? null : (SUGGESTIONS[code] ?? 'Check the last error.'))
+    adviceForWait(job, context, blockers) ??
+    (code === undefined ? null : (SUGGESTIONS[code] ?? 'Check the last error.'))
   return {
     jobId: job.id,
     type: job.type,
@@ -282,6 +283,14 @@ const ADVICE: Partial<Readonly<Record<Blocker['kind'], string>>> = {
   entity_mismatch:
     'Deploy a worker whose entity definition fits. Until then, this message blocks the later messages for its key.',
   key_limit: 'Wait for the running jobs with the same key, or check why they are slow.',
+}
+
+const MISSED_QUOTA_ADVICE =
+  'Jobs that have waited for a named limit rejoin the back of this busy queue, so the quota goes unused. Give them a higher priority or their own queue, or add workers.'
+
+function adviceForWait(job: JobRecord, context: ExplainContext, blockers: readonly Blocker[]): string | null {
+  const advice = adviceForBlockers(blockers)
+  return (advice === null || advice === ADVICE.busy) && missesQuota(job, context) ? MISSED_QUOTA_ADVICE : advice
 }
 
 function adviceForBlockers(blockers: readonly Blocker[]): string | null {

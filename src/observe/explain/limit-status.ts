@@ -15,7 +15,7 @@ import {
   usedIn,
 } from '../../backends/shared/limit-record.ts'
 import { splitLimitId } from '../../definitions/named-limit.ts'
-import { headOf } from '../../rules/steps/checkpoint.ts'
+import { headOf, type StepHead } from '../../rules/steps/checkpoint.ts'
 import { formatDuration, formatNumber, pluralize } from './wording.ts'
 
 const LISTED_KEYS_MAX = 200
@@ -75,15 +75,25 @@ export interface LimitWait extends Omit<LimitUsage, 'key'> {
   readonly estimatedStartAt: number
 }
 
+/** Returns the limit for which the job's last run has ended, unless the job has started again or finished. */
+export function lastLimitWait(
+  { state, leaseEpoch }: Pick<StoredJob, 'state' | 'leaseEpoch'>,
+  steps: readonly StoredCheckpoint[],
+): StepHead['limitWait'] {
+  if (state !== 'scheduled' && state !== 'queued') return undefined
+  const head = steps.map(headOf).findLast(({ limitWait }) => limitWait)
+  return head?.leaseEpoch === leaseEpoch ? head?.limitWait : undefined
+}
+
 /** Omits the key, which may come from an input that the reader is not allowed to see. */
 export async function readLimitWait(
-  { state, leaseEpoch, runAt }: Pick<StoredJob, 'state' | 'leaseEpoch' | 'runAt'>,
+  job: Pick<StoredJob, 'state' | 'leaseEpoch' | 'runAt'>,
   steps: readonly StoredCheckpoint[],
   backend: Pick<BackendActor, 'ask'>,
 ): Promise<LimitWait | null> {
-  const head = state === 'scheduled' ? steps.map(headOf).findLast(({ limitWait }) => limitWait) : undefined
-  if (head?.limitWait === undefined || head.leaseEpoch !== leaseEpoch) return null
-  const { id, cost, rank } = head.limitWait
+  const wait = job.state === 'scheduled' ? lastLimitWait(job, steps) : undefined
+  if (wait === undefined) return null
+  const { id, cost, rank } = wait
   const { records, nowMs } = await backend.ask('limit.list', { id, limit: 1 })
   const limit = limitStateAt(records[0]?.state ?? null, nowMs)
   const usage = usageOf(limit)
@@ -91,7 +101,7 @@ export async function readLimitWait(
   const estimatedStartAt =
     rank !== undefined && hasWaiters(limit)
       ? estimateGrant(limit, latestWindows(limit), { rank, cost }, limit.settledPercent) - limit.offsetMs
-      : Math.max(runAt, usage.pausedUntil ?? 0)
+      : Math.max(job.runAt, usage.pausedUntil ?? 0)
   return { name: splitLimitId(id).name, cost, ...usage, estimatedStartAt }
 }
 
