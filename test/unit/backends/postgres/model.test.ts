@@ -40,6 +40,7 @@ const TABLES = [
   'sequence',
   'enqueue_receipt',
   'entity',
+  'retention_owner',
 ]
 
 let clock: ServerClock

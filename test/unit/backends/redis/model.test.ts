@@ -33,6 +33,10 @@ afterAll(async () => {
 /** Cancels every job and lets its retention expire. */
 async function empty(pair: Pair): Promise<void> {
   await pair.send('job.cancel', { ids: pair.ids, force: true, retentionMs: 0 })
+  // A dead letter that holds its sequence has no maximum age.
+  const { jobs } = await pair.send('job.get', { ids: pair.ids })
+  const holders = jobs.filter((job) => job?.state === 'dlq' && job.metadata?.$holdfast?.holdsSequence)
+  await pair.send('job.remove', { ids: holders.map(({ id }) => id) })
   pair.clock.advance(1_000)
   await pair.send('store.maintain', { limit: 1_000, deadRetentionMs: 0 })
   expect(

@@ -266,6 +266,24 @@ const cancel = fc.record({ targets, force: fc.boolean(), retentionMs }).map(
     },
 )
 
+const recordOwner = fc
+  .record({
+    queue: fc.constantFrom('a', 'b'),
+    type: fc.constantFrom('send', 'other', ''),
+    cancelledMs: retentionMs,
+    isCancelledSet: fc.boolean(),
+    deadMs: retentionMs,
+  })
+  .map(
+    (owner): Command =>
+      async (pair) => {
+        // A default age is never forever.
+        const isCancelledSet = owner.isCancelledSet || owner.cancelledMs === null
+        const ages = { cancelledMs: pair.keep(owner.cancelledMs), isCancelledSet, deadMs: pair.keep(owner.deadMs) }
+        await pair.send('retention.record', { owners: [{ ...owner, ...ages }] })
+      },
+  )
+
 const remove = targets.map(
   (targets): Command =>
     async (pair) => {
@@ -402,6 +420,7 @@ const command = fc.oneof(
   { weight: 2, arbitrary: update },
   { weight: 2, arbitrary: reap },
   { weight: 2, arbitrary: cancel },
+  { weight: 1, arbitrary: recordOwner },
   { weight: 1, arbitrary: remove },
   { weight: 1, arbitrary: purge },
   { weight: 1, arbitrary: promote },

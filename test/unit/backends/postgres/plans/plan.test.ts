@@ -73,6 +73,7 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['cancel_request', held, undefined],
   ['job_promote', due, undefined],
   ['job_find', found, undefined],
+  ['retention_owner_find', found, undefined],
   ['idempotency_key_find', (index) => ({ queue: index % 2 === 0 ? 'a' : 'c', key: `k${index + 1}` }), undefined],
   ['job_get', found, undefined],
   ['step_find_job', found, undefined],
