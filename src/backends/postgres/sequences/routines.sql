@@ -20,6 +20,8 @@ BEGIN
   SELECT in_ns, input.queue, input.key FROM unnest(queues, keys) AS input (queue, key)
   ORDER BY input.queue COLLATE "C", input.key COLLATE "C"
   ON CONFLICT (namespace_id, queue, key) DO UPDATE SET head_seq = NULL WHERE false;
+  -- The caller has read its time before the wait for the locks, so a job could be newer.
+  now_ms := floor(extract(epoch FROM clock_timestamp()) * 1000);
 
   RETURN QUERY
   -- Each sequence, with the `id` and `state` of its head. They are NULL if it has finished, or if there never was one.
@@ -69,11 +71,15 @@ BEGIN
   released AS (
     UPDATE holdfast.job AS job
     SET
-      -- `now_ms` was read before the wait for the locks, so the job can be newer.
-      state = CASE WHEN job.run_at > greatest(job.updated_at, now_ms) THEN 'scheduled' ELSE 'queued' END,
+      -- A job without a delay is due even if the clock has gone back since its enqueue.
+      state = CASE WHEN job.run_at > now_ms AND job.run_at <> job.created_at THEN 'scheduled' ELSE 'queued' END,
       -- The first job of a sequence has not waited for another job, so it keeps its place in the queue.
-      run_at = CASE WHEN headless.is_new THEN job.run_at ELSE greatest(job.run_at, now_ms) END,
-      updated_at = greatest(job.updated_at, now_ms)
+      run_at = CASE
+        WHEN headless.is_new THEN job.run_at
+        WHEN job.run_at = job.created_at THEN now_ms
+        ELSE greatest(job.run_at, now_ms)
+      END,
+      updated_at = now_ms
     FROM headless
     WHERE job.seq = ANY (ARRAY[headless.next_seq])
     RETURNING job.id, job.state
