@@ -104,7 +104,8 @@ export class HandlerThread extends PoolMember {
   protected sendRequest(request: MemberRequest): void {
     // piscina would start another thread for this task.
     if (this.exitFailure !== null) return
-    const onReply = ([reply]: [MemberReply, unknown]): void => {
+    const onReply = ([reply]: [MemberReply | null, unknown]): void => {
+      if (reply === null) return
       this.#drain()
       this.onServed(reply)
     }
@@ -114,7 +115,8 @@ export class HandlerThread extends PoolMember {
   protected sendRun(run: PoolRun): void {
     const { transferList } = run.parts.task
     this.#piscina.run(runMessage(run, this.devices), transferList && { transferList }).then(
-      (reply: RunReply) => this.#onReply(run, reply),
+      // If the thread dies of `throw null`, piscina resolves its task with null.
+      (reply: RunReply | null) => reply !== null && this.#onReply(run, reply),
       (error: unknown) => {
         if (!this.isEnding && isUncloneable(run, error)) this.onUnsendable(run, error)
       },

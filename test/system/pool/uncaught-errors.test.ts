@@ -90,3 +90,8 @@ it.concurrent.each([
 ])('continues after a rejection %s', async (_name, job, flags) => {
   expect((await run(job, flags)).outcomes).toEqual(['completed', 'completed'])
 })
+
+it.concurrent('fails only the attempt after an uncaught null', async () => {
+  const died = expect.stringContaining('died')
+  expect((await run(handlerWith('throw null'), [])).outcomes).toEqual([died, died])
+})
