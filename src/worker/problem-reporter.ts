@@ -79,10 +79,11 @@ export class ProblemReporter implements WorkerService {
   *#storeProblems(): Generator<WorkerProblem> {
     const { backend, unreadableJobs } = this.#sources.env
     const rejected = backend.rejectedWrite()
+    const error = unreadableJobs.fullStoreError
     if (rejected?.error.code === 'STORE_FULL' && rejected.agoMs < DEFAULTS.workerLiveMs)
-      yield { kind: 'store_full', text: 'could not write to the full store', error: rejected.error }
-    else if (unreadableJobs.wasStoreFull)
-      yield { kind: 'store_full', text: 'has postponed jobs, because the store was full' }
+      yield { kind: 'store_full', text: 'could not write to the full store', error: error ?? rejected.error }
+    else if (error !== undefined)
+      yield { kind: 'store_full', text: 'has postponed jobs, because the store was full', error }
   }
 
   *#healthProblems(now: number): Generator<WorkerProblem> {

@@ -13,6 +13,8 @@ const DELAY_MIN_MS = 5_000
 const DELAY_MAX_MS = 300_000
 /** Postponed jobs become due this far apart, so that a large unreadable backlog does not keep the worker busy. */
 const SPACING_MS = 10
+/** These jobs run their handler again, and would queue ahead of the sub-jobs whose completion they wait for. */
+const FULL_SPACING_MS = 50
 /** A job type is reported until its postponed jobs have had time to come back. */
 const RETURN_MS = 60_000
 const REPORT_MS = DELAY_MAX_MS + RETURN_MS
@@ -28,6 +30,7 @@ export class UnreadableJobs {
   readonly #problemByType = new Map<string, { readonly problem: WorkerProblem; readonly until: number }>()
   #lastDueAt = Number.NEGATIVE_INFINITY
   #fullUntil = Number.NEGATIVE_INFINITY
+  #fullError: WorkerProblem['error']
 
   constructor(clock: Clock, warn: Warn, onNewType: () => void) {
     this.#clock = clock
@@ -46,7 +49,7 @@ export class UnreadableJobs {
       { code, err: message, job_id: id, type, queue },
       `postponed a job without using an attempt, because ${isOutage ? 'the blob store is unavailable' : 'this worker cannot decode its values'}`,
     )
-    const delayMs = this.#nextDelayMs(now)
+    const delayMs = this.#nextDelayMs(now, SPACING_MS)
     const until = this.#lastDueAt + RETURN_MS
     const kind = isOutage || isMissingBlob(error) ? 'blob_error' : 'missing_key'
     if (kind === 'blob_error') this.#blobErrorByType.set(type, { message, until })
@@ -66,19 +69,25 @@ export class UnreadableJobs {
     return this.#clock.monotonic() < this.#fullUntil
   }
 
+  /** Why the last job was postponed, while `wasStoreFull` is true. */
+  get fullStoreError(): WorkerProblem['error'] {
+    return this.wasStoreFull ? this.#fullError : undefined
+  }
+
   /** Like `report`, for a job that a full store has refused. */
   reportFullStore({ id, type, queue }: ClaimedJob, { code, message }: HoldfastError): number {
     this.#warn(
       { code, err: message, job_id: id, type, queue },
       'postponed a job without using an attempt, because the store is full',
     )
-    const delayMs = this.#nextDelayMs(this.#clock.monotonic())
+    const delayMs = this.#nextDelayMs(this.#clock.monotonic(), FULL_SPACING_MS)
+    this.#fullError = { code, message }
     this.#fullUntil = this.#lastDueAt + RETURN_MS
     return delayMs
   }
 
-  #nextDelayMs(now: number): number {
-    this.#lastDueAt = Math.min(now + DELAY_MAX_MS, Math.max(now + DELAY_MIN_MS, this.#lastDueAt + SPACING_MS))
+  #nextDelayMs(now: number, spacingMs: number): number {
+    this.#lastDueAt = Math.min(now + DELAY_MAX_MS, Math.max(now + DELAY_MIN_MS, this.#lastDueAt + spacingMs))
     return Math.round(this.#lastDueAt - now)
   }
 

@@ -261,6 +261,12 @@ export interface StoreCondition {
   readonly expiredLeases?: readonly { readonly queue: string; readonly expiredForMs: number }[]
 }
 
+/** A full store that has also used its reserve. */
+export interface Overrun {
+  /** Says what to free, if finished jobs have taken the store to its ceiling. No further workflow may start then. */
+  readonly ceilingMessage: string | null
+}
+
 /** The estimated memory of a queue on Redis. */
 export interface QueueMemory {
   readonly queue: string
@@ -392,6 +398,7 @@ export interface StoreProtocol {
    * With `inspect`, the reply has a `condition`. Reading it writes nothing, and its cost does not grow with the backlog.
    * For `space`, the backend may omit all facts except `refusals` and `space`.
    * With `memoryOf`, Redis reports the `memory` of that queue, or for null, that of the keys outside all queues.
+   * With `overrunOf`, Redis reports an `overrun` if the server of that queue has used its reserve (see `WhenFull`).
    */
   'store.health': {
     request: {
@@ -399,12 +406,14 @@ export interface StoreProtocol {
       readonly size?: boolean
       readonly inspect?: boolean | 'space'
       readonly memoryOf?: string | null
+      readonly overrunOf?: string
     }
     reply: {
       readonly nowMs: number
       readonly details: Readonly<Record<string, string | number | boolean>>
       readonly condition?: StoreCondition
       readonly memory?: MemoryReport
+      readonly overrun?: Overrun | null
     }
   }
 }

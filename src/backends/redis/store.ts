@@ -28,6 +28,7 @@ import { changeKeys, listKeys } from './limits/keys.ts'
 import { changeNamedLimit, listNamedLimits, pruneNamedLimits } from './limits/named-limits.ts'
 import { policy, readRestrictions } from './limits/policy.ts'
 import { readLiveOutput } from './live-output/read-output.ts'
+import { Ceiling } from './maintenance/ceiling.ts'
 import { markClock, repairTimes } from './maintenance/clock.ts'
 import { createTrim, readFinished, type Trim } from './maintenance/finished-jobs.ts'
 import { Inspector, inspectSpace } from './maintenance/inspector.ts'
@@ -71,6 +72,7 @@ export class RedisStore {
   readonly outbox: Outbox
   private readonly trim: Trim
   readonly archive: RedisArchive
+  private readonly ceiling: Ceiling
   private readonly inspector: Inspector
   readonly context: HandlerContext
   private readonly claimListener: ClaimListener
@@ -82,6 +84,7 @@ export class RedisStore {
     const { clock, timers, queues, onFinished } = options
     this.registry = new QueueRegistry(session, clock)
     this.archive = new RedisArchive(session, this.registry, options.random ?? systemRandom)
+    this.ceiling = new Ceiling(session, this.registry)
     this.inspector = new Inspector(this.archive)
     this.streams = new Streams({ session, timers, clock, registry: this.registry, onPublished: onFinished })
     this.context = { ...options, session, registry: this.registry, statesOf: this.statesOf, onReady: this.onReady }
@@ -214,7 +217,8 @@ export class RedisStore {
     'worker.list': (request) => listWorkers(this.session, request),
     'store.health': async (request) => {
       const reply = await health(this.session, request)
-      const { memoryOf } = request
+      const { memoryOf, overrunOf } = request
+      if (overrunOf !== undefined) return { ...reply, overrun: await this.ceiling.readOverrun(overrunOf, reply.nowMs) }
       if (memoryOf === null) return { ...reply, memory: await readSharedMemory(this.session, this.streams) }
       if (memoryOf !== undefined) return { ...reply, memory: await readQueueMemory(this.session, memoryOf) }
       if (request.inspect === 'space') return { ...reply, condition: await inspectSpace(this.session, this.registry) }

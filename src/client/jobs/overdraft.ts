@@ -1,12 +1,14 @@
 /**
  * Lets handlers add a little work to a store that has used its reserve, because a backlog of pipelines or callers drains
  * in no other way. This client may have a fixed amount of such jobs unfinished. Each job type has its own amount, so the
- * last level of a workflow always gets its turn, and a job type that keeps adding itself stops.
+ * last level of a workflow always gets its turn, and a job type that keeps adding itself stops. Finished jobs
+ * keep their memory too, so no further workflow starts once they have taken the store to its ceiling.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import { type Reply, type Request, SMALL_WRITE_BYTES, type WhenFull } from '../../backends/protocol/index.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import { queueOf } from '../../backends/shared/retention.ts'
+import { HoldfastError } from '../../core/errors.ts'
 import type { Caller, JobDefinition, JobId, Payload } from '../../core/job.ts'
 
 /** About what a store needs for a job or an event without its value. */
@@ -27,6 +29,9 @@ interface Debt {
 const isOrdered = ({ sequence, keyHash, deduplication }: JobDefinition): boolean =>
   sequence !== undefined || keyHash !== undefined || deduplication?.kind === 'debounce'
 
+const postponement = (message: string): HoldfastError =>
+  new HoldfastError('STORE_FULL', message, { details: { outcome: 'notDone', reserve: 'used', isNewWorkflow: true } })
+
 export class Overdraft {
   readonly #debtsByType = new Map<string, Set<Debt>>()
   readonly #replacedCallers = new WeakSet<Caller>()
@@ -42,12 +47,37 @@ export class Overdraft {
     return bytes <= SMALL_WRITE_BYTES ? 'always' : 'reserve'
   }
 
-  /** Enqueues jobs of one type. `caller` is set for `ctx.enqueue`, and absent for sub-jobs. */
-  enqueue(request: Request<'job.enqueue'>, caller?: Caller): Promise<Reply<'job.enqueue'>> {
-    return this.backend.ask('job.enqueue', { ...request, whenFull: 'reserve' }).catch((error: HoldfastError) => {
+  /** Rejects with STORE_FULL if the first call for sub-jobs of the job `callerId` must wait. Writes nothing. */
+  async admitWorkflow(callerId: JobId, { type, queue }: Pick<JobDefinition, 'type' | 'queue'>): Promise<void> {
+    const { overrun } = await this.backend.ask('store.health', { overrunOf: queue })
+    if (overrun == null) return
+    // A postponed job blocks its partition, where the sub-job of a started workflow may be next.
+    if (overrun.ceilingMessage !== null && !(await this.#isTopic(queueOf(callerId))))
+      throw postponement(overrun.ceilingMessage)
+    await this.#refreshOnce()
+    if (this.#isUsedUp(type))
+      throw postponement(`Redis is beyond maxmemory, so new workflows wait until earlier ${type} jobs have finished`)
+  }
+
+  async #isTopic(queue: string): Promise<boolean> {
+    const { topics } = await this.backend.ask('topic.describe', { changes: [], backlogs: [] })
+    return topics.some(({ topic }) => topic === queue)
+  }
+
+  /**
+   * Enqueues jobs of one type. `caller` is set for `ctx.enqueue`, and absent for sub-jobs. `admit` is awaited before the
+   * jobs go beyond the reserve.
+   */
+  enqueue(
+    request: Request<'job.enqueue'>,
+    caller?: Caller,
+    admit?: () => Promise<void> | null,
+  ): Promise<Reply<'job.enqueue'>> {
+    return this.backend.ask('job.enqueue', { ...request, whenFull: 'reserve' }).catch(async (error: HoldfastError) => {
       if (error.details?.reserve === undefined) throw error
       // Unlike sub-jobs, these have left the order of their calls, so a later call could overtake the second try.
       if (caller !== undefined && request.jobs.some(isOrdered)) throw error
+      await admit?.()
       return this.#borrow(request.jobs, caller, error)
     })
   }
@@ -60,12 +90,9 @@ export class Overdraft {
     const { type, id } = jobs.at(-1) as JobDefinition
     const bytes = jobs.reduce((sum, { payload }) => sum + payload.length + RECORD_BYTES, 0)
     if (bytes > CALL_BYTES_MAX) throw refusal
-    this.#refreshing ??= this.#refresh().finally(() => {
-      this.#refreshing = null
-    })
-    await this.#refreshing
+    await this.#refreshOnce()
+    if (this.#isUsedUp(type)) throw refusal
     const debts = this.#debtsByType.get(type) ?? new Set()
-    if ([...debts].reduce((sum, debt) => sum + (debt.isCounted ? debt.bytes : 0), 0) >= BYTES_PER_TYPE) throw refusal
     const replacedId = caller !== undefined && jobs.length === 1 && this.#tryReplace(caller, bytes) ? caller.id : null
     const debt: Debt = { bytes, lastId: null, replacedId, isCounted: replacedId === null }
     this.#debtsByType.set(type, debts.add(debt))
@@ -74,6 +101,18 @@ export class Overdraft {
     } finally {
       debt.lastId = id
     }
+  }
+
+  #isUsedUp(type: string): boolean {
+    const debts = [...(this.#debtsByType.get(type) ?? [])]
+    return debts.reduce((sum, debt) => sum + (debt.isCounted ? debt.bytes : 0), 0) >= BYTES_PER_TYPE
+  }
+
+  #refreshOnce(): Promise<void> {
+    this.#refreshing ??= this.#refresh().finally(() => {
+      this.#refreshing = null
+    })
+    return this.#refreshing
   }
 
   #tryReplace(caller: Caller, bytes: number): boolean {

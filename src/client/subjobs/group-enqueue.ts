@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import type { PreparedSubJobs, SubJobRequest } from '../../actors/attempt/steps/sub-job-service.ts'
+import type { Admit, PreparedSubJobs, SubJobRequest } from '../../actors/attempt/steps/sub-job-service.ts'
 import { weightOf } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { traced } from '../../actors/kernel/spans.ts'
@@ -121,10 +121,10 @@ export class GroupEnqueue implements PreparedSubJobs {
     this.#mayDeadlock = await rejectInvokeCycle(call, backend, warn)
   }
 
-  async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null> {
+  async enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void, admit: Admit): Promise<number | null> {
     this.#remaining ??= isResumed ? await this.#withoutStored(this.#build(call)) : this.#build(call)
     if (this.#remaining.length === 0) return null
-    return await traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted))
+    return await traced(this.#context.spans, this.#remaining, (jobs) => this.#store(jobs, requireWanted, admit))
   }
 
   async checkDeadlock({ group }: StoredCall): Promise<boolean> {
@@ -186,12 +186,14 @@ export class GroupEnqueue implements PreparedSubJobs {
     return jobs.filter(({ id }) => states.get(id) === null)
   }
 
-  async #store(allJobs: readonly JobDefinition[], requireWanted: () => void): Promise<number | null> {
+  async #store(allJobs: readonly JobDefinition[], requireWanted: () => void, admit: Admit): Promise<number | null> {
     const { backend, overdraft } = this.#context
     for (const jobs of chunksOf(allJobs, weightOf, { size: backend.backend.limits.enqueueJobs })) {
       requireWanted()
+      // A call that has stored some of its sub-jobs has started its workflow.
+      const hasStarted = this.#remaining?.length !== this.count
       // Even a first try can arrive after a later run of the caller has stored the same jobs, so it counts as a resend.
-      const { results } = await overdraft.enqueue({ jobs, resend: true })
+      const { results } = await overdraft.enqueue({ jobs, resend: true }, undefined, hasStarted ? undefined : admit)
       const refused = results.filter((result) => result.outcome === 'refused')
       if (refused.length === 0) requireAccepted(results)
       this.#remaining = (this.#remaining ?? []).filter(

@@ -30,6 +30,7 @@ export function createSubJobs(context: SubJobsContext): SubJobs {
   return {
     service: {
       prepare: (caller, request) => new GroupEnqueue(caller, request, context),
+      admit: (caller, head) => context.overdraft.admitWorkflow(caller, head),
       register: (group) => store.register(group),
       advance: (group) => groups.advance(group),
       cancel: (group) => store.cancel(group, subJobIds(group)),

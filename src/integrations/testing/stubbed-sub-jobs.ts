@@ -67,6 +67,7 @@ export class StubbedSubJobs {
     }
     return {
       prepare,
+      admit: async () => undefined,
       register: async () => true,
       advance: async () => undefined,
       cancel: async () => undefined,

@@ -52,6 +52,8 @@ export class Checkpoints {
   signalCount = 0
   /** True once all checkpoints of earlier runs have been read. */
   isLoaded = false
+  /** True once this run has stored sub-jobs. */
+  hasSubJobs = false
   /**
    * Set while a wait is about to end. Steps await it before they take a checkpoint number. Otherwise a loop of fast
    * steps would starve the wait.

@@ -10,7 +10,9 @@ export function postponeIfLasting(owner: AttemptOwner, error: unknown, calledAt:
   const isLasting = isOverdue || error.details.reserve === 'used' || unreadableJobs.wasStoreFull
   // A step that runs beside the call finishes first, because every later run would interrupt it again.
   if (!isLasting || owner.updates.steps?.isWaiting !== true) return
-  owner.abort(error, { kind: 'release', delayMs: unreadableJobs.reportFullStore(owner.job, error) })
+  const delayMs = unreadableJobs.reportFullStore(owner.job, error)
+  // A backlog of workflows can wait for hours, and the records of its runs would keep filling the store.
+  owner.abort(error, { kind: 'release', delayMs, ...(error.details.isNewWorkflow === true && { started: false }) })
   // A job cannot be released once its handler has returned to middleware, so its attempt fails instead.
   if (!owner.isOver && isOverdue) owner.abort(error)
 }

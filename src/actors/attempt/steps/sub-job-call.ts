@@ -9,6 +9,7 @@ import type { StoredSignal } from '../../../backends/protocol/index.ts'
 import type { CallOrder, CallPosition } from '../../../core/call-order.ts'
 import { isHoldfastError } from '../../../core/errors.ts'
 import type { JobId } from '../../../core/job.ts'
+import { originOf } from '../../../core/origin.ts'
 import { askCycleError } from '../../../core/steps/ask.ts'
 import { type InvokeMethod, parseInvokeArguments } from '../../../core/steps/invoke-arguments.ts'
 import { misuse } from '../../../core/steps/misuse.ts'
@@ -191,10 +192,28 @@ export class SubJobCall {
   async #begin(call: StoredCall): Promise<void> {
     const { checkpoints } = this.#parts
     const { env, job } = checkpoints.owner
+    // Otherwise each postponed job of a backlog would add a checkpoint and a trigger to the full store.
+    if (this.#call === null && env.unreadableJobs.wasStoreFull) {
+      await checkpoints.retryWhileUnavailable(async () => this.#admit(call))
+      checkpoints.requireActive()
+    }
     // No sub-job may exist before its id is fixed by a write that the lease has fenced.
     if (this.#call === null) await checkpoints.store(this.#openHead(call))
     if (await checkpoints.retryWhileUnavailable(() => env.subJobs.register(call.group))) return
     throw leaseLost(job, 'the job has already finished')
+  }
+
+  /** Only the first call of a workflow may wait for memory, because a started workflow must finish to free its own. */
+  #admit({ head, group }: StoredCall): Promise<void> | null {
+    const { checkpoints, name } = this.#parts
+    const { env, job } = checkpoints.owner
+    // A detached call can outlive its handler, whose job can then no longer be postponed.
+    if (group.isDetached || checkpoints.hasSubJobs) return null
+    // A started workflow may be waiting for this job, or for a later job of its sequence or entity.
+    const origin = originOf(job.metadata)
+    if ((origin?.invokedBy ?? origin?.entity ?? job.sequence) !== undefined) return null
+    for (const [other, { kind }] of checkpoints.cache.stored) if (kind === 'invoke' && other !== name) return null
+    return env.subJobs.admit(job.id, head)
   }
 
   /** Returns the time until the enqueue rate limit accepts more sub-jobs, or null if all are enqueued. */
@@ -203,11 +222,12 @@ export class SubJobCall {
     const { env, job } = checkpoints.owner
     const { group } = call
     const requireWanted = (): void => (group.isDetached ? undefined : checkpoints.requireActive())
-    const enqueue = () => prepared.enqueue(call, earlier !== null, requireWanted)
+    const enqueue = () => prepared.enqueue(call, earlier !== null, requireWanted, () => this.#admit(call))
     const send = () => checkpoints.owner.transfers?.send(enqueue, false) ?? enqueue()
     let isMarked = false
     try {
       const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())
+      checkpoints.hasSubJobs = true
       this.#closesCycle = await checkpoints.retryWhileUnavailable(() => prepared.checkDeadlock(call))
       if (retryAfterMs !== null) return retryAfterMs
       // The hash could reveal short inputs, so it is stored as a value, which a codec encrypts.

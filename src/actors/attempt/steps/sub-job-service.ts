@@ -16,6 +16,9 @@ export interface SubJobRequest {
   readonly workerMiddleware?: readonly Middleware[]
 }
 
+/** Rejects if the call would start a workflow for which a full store has no room. Returns null for any other call. */
+export type Admit = () => Promise<void> | null
+
 export interface PreparedSubJobs {
   readonly settings: InvokeSettings
   readonly count: number
@@ -31,7 +34,7 @@ export interface PreparedSubJobs {
    * Stores the sub-jobs that are not stored yet, for as long as `requireWanted` does not throw. Returns null if all are
    * stored, or the time until the queue's enqueue rate limit accepts more.
    */
-  enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void): Promise<number | null>
+  enqueue(call: StoredCall, isResumed: boolean, requireWanted: () => void, admit: Admit): Promise<number | null>
   /** Call it after `enqueue`. Returns true if a `ctx.ask` has closed a cycle. Any other deadlock is logged. */
   checkDeadlock(call: StoredCall): Promise<boolean>
 }
@@ -45,6 +48,8 @@ export interface CallOutcome extends Pick<StepHead, 'failedSubJob'> {
 export interface SubJobService {
   /** Copies and encodes the inputs. Throws if an input or an option is invalid. */
   prepare(caller: JobId, request: SubJobRequest): PreparedSubJobs
+  /** Rejects with STORE_FULL if a workflow's first call for these sub-jobs must wait. */
+  admit(caller: JobId, subJobs: Pick<InvokeSettings, 'type' | 'queue'>): Promise<void>
   /** Registers the trigger that cancels the group with its caller. Returns false if the caller has already finished. */
   register(group: Group): Promise<boolean>
   /** Does what the trigger of a sub-job does: starts, cancels or reports the group's jobs, as their states require. */

@@ -135,10 +135,11 @@ export class RedisArchive implements Archive {
     let movedCount = 0
     for (const context of await this.withHistory(queues)) {
       if (!(await proceed())) break
+      const isUrgent = this.pressure.overrunQueues.has(context.queue)
       try {
         // A rollback can stay interrupted for long, and retention must still free memory.
         if (state === 'restoring') await emptyTrash(context)
-        else movedCount += await archiveQueue({ ...context, random, proceed, confirmOn, leavesMarks })
+        else movedCount += await archiveQueue({ ...context, random, proceed, confirmOn, leavesMarks, isUrgent })
       } catch (error) {
         if ((error as HoldfastError).retryable) throw error
         errors.push(error)

@@ -2,6 +2,7 @@
 import { Key } from '../../../lua/key-map/keys.ts'
 import type { Request } from '../../protocol/index.ts'
 import { refusedBytesKey } from '../key.ts'
+import { isBeyondReserve } from '../maintenance/reserve.ts'
 import { checkWrite, readServerMemory, type ServerMemory } from '../maintenance/server-memory.ts'
 import { numberOf, optionalNumber } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
@@ -13,7 +14,7 @@ export const USED_SHARE = { high: 0.9, low: 0.8 } as const
 /** Limits each process to measuring one queue per second on average. */
 export const REUSE_MS_PER_QUEUE = 1_000
 /** The approximate memory of a job without its values. */
-const RECORD_BYTES = 600
+export const RECORD_BYTES = 600
 /** Allows for the buffers of the producer's connection, which may have closed since. */
 const CONNECTION_BYTES = 128 * 1024
 /** One oversized request must not cost the whole history. */
@@ -37,6 +38,8 @@ export async function countCompleted({ session, queue }: QueueContext): Promise<
 export class MemoryPressure {
   /** True if the last `mayBeFull` found a server without a memory limit. */
   isUnlimited = false
+  /** The queues whose server was beyond its reserve at its last check. */
+  readonly overrunQueues = new Set<string>()
   /** By the first queue of a server: the server's time at which its history was last found to be small. */
   private readonly smallHistoryAt = new Map<string, number>()
 
@@ -61,6 +64,7 @@ export class MemoryPressure {
     const { session } = this
     const { usedShare, limitBytes } = await memoryOf({ session, queue })
     this.isUnlimited = limitBytes === Infinity
+    if ((usedShare ?? 0) <= USED_SHARE.low) this.overrunQueues.clear()
     return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
   }
 
@@ -88,6 +92,10 @@ export class MemoryPressure {
   private async isFull(queues: ServerQueues, refusedBytes: number): Promise<boolean> {
     const [queue] = queues
     const memory = await memoryOf({ session: this.session, queue })
+    for (const each of queues) {
+      if (isBeyondReserve(memory)) this.overrunQueues.add(each)
+      else this.overrunQueues.delete(each)
+    }
     const isHigh = (memory.usedShare ?? 0) > USED_SHARE.high
     return (isHigh && !(await this.canEvict(memory, queues))) || this.refuses(queue, refusedBytes)
   }

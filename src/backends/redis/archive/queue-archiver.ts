@@ -15,6 +15,8 @@ export const HISTORY_BYTES_MIN = 8_000_000
 export const FINISHED_SETS: readonly string[] = [Key.completed, Key.cancelled, Key.dlq]
 /** The newest jobs are read most often, so they stay where one call reads them. */
 const NEWEST = { jobs: 1_000, bytes: 1_000_000 } as const
+/** Replaces both sizes in an urgent round. */
+const URGENT_BYTES = 100_000
 const PAGE_JOBS = 250
 /** A round checks this share of a queue's history for jobs that have finished late. */
 const RECHECKED_SHARE = 1 / 30
@@ -39,6 +41,8 @@ export async function measureHistory({ session, queue }: QueueContext): Promise<
 }
 
 interface Round extends MoveContext {
+  /** A small server reaches its ceiling long before a queue has `HISTORY_BYTES_MIN`. */
+  readonly isUrgent: boolean
   readonly random: Random
   readonly proceed: () => Promise<boolean>
   readonly confirmOn: () => Promise<boolean>
@@ -47,11 +51,13 @@ interface Round extends MoveContext {
 /** Returns the number of jobs that it has archived. */
 export async function archiveQueue(round: Round): Promise<number> {
   const { bucketCount, estimatedBytes, sets } = await measureHistory(round)
-  if (bucketCount === 0 && (estimatedBytes < HISTORY_BYTES_MIN || !(await round.confirmOn()))) return 0
+  const bytesMin = round.isUrgent ? URGENT_BYTES : HISTORY_BYTES_MIN
+  if (bucketCount === 0 && (estimatedBytes < bytesMin || !(await round.confirmOn()))) return 0
   await emptyTrash(round)
+  const newestBytes = round.isUrgent ? URGENT_BYTES : NEWEST.bytes
   let movedCount = 0
   for (const { role, count, jobBytes } of sets) {
-    const olderCount = count - Math.min(NEWEST.jobs, Math.ceil(NEWEST.bytes / jobBytes))
+    const olderCount = count - Math.min(NEWEST.jobs, Math.ceil(newestBytes / jobBytes))
     if (olderCount <= 0) continue
     movedCount += await walk(round, role, olderCount - 1)
     const pageCount = Math.ceil(olderCount / PAGE_JOBS) - 1

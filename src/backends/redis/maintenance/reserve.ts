@@ -8,10 +8,12 @@ import type { LuaScript } from '../../../lua/script.ts'
 import type { WhenFull } from '../../protocol/index.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisServers } from '../connection/servers.ts'
-import { type MemorySource, readServerMemory } from './server-memory.ts'
+import { type MemorySource, readServerMemory, type ServerMemory } from './server-memory.ts'
 
 /** The share of `maxmemory` by which running jobs may exceed it. Jobs that keep adding jobs stop there. */
 const RESERVE_SHARE = 0.1
+
+export const isBeyondReserve = ({ usedShare }: ServerMemory): boolean => (usedShare ?? 0) > 1 + RESERVE_SHARE
 
 const variants = new WeakMap<LuaScript, LuaScript>()
 
