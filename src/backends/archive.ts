@@ -50,6 +50,8 @@ export interface Archive {
   isNearlyFull(): Promise<boolean>
   /** True if the last `isNearlyFull` found a server without a memory limit. */
   readonly isUnlimited?: boolean
+  /** How often `isNearlyFull` has found a clearly different usage on a server with little room. */
+  readonly usageChanges?: number
   /** Deletes the oldest completed jobs of nearly full servers. Returns null if it has deleted none. */
   shortenHistory(rule: DeletionRule, isActive: () => boolean): Promise<ShortenedHistory | null>
 }

@@ -24,8 +24,12 @@ export interface ArchiverContext extends Pick<ActorServices, 'backend' | 'clock'
 const ARCHIVE_FIRST_MS = 10_000
 /** A round that cannot make room may scan the whole history, so such rounds get only this share of the time. */
 const FUTILE_TIME_SHARE = 0.1
+/** A shorter round causes no pause. A backlog keeps a server full, and drains only as fast as rounds free memory. */
+const SHORT_ROUND_MS = 500
 /** A server without a memory limit cannot become full, so its check only has to notice a new limit. */
 const UNLIMITED_CHECK_MS = 15_000
+/** The usage counts as changing for this long after a change. */
+const CHANGING_MS = 5_000
 
 /** Runs one round. Returns false if a server is still nearly full afterwards. */
 export async function maintainArchive(context: ArchiverContext, isActive = (): boolean => true): Promise<boolean> {
@@ -87,6 +91,7 @@ function isNeeded({ metadata, idempotencyKey, replayOf, sequence, ageMs }: OldJo
 export class Archiver {
   #isRunning = false
   #nextEarlyRunAt = Number.NEGATIVE_INFINITY
+  #lastChange = { count: 0, at: Number.NEGATIVE_INFINITY }
 
   constructor(
     private readonly context: ArchiverContext,
@@ -103,8 +108,17 @@ export class Archiver {
       if (this.isActive()) this.context.warn({ code }, `archiving failed and will be retried: ${message}`)
       return retryable
     })
-    this.#nextEarlyRunAt = mayRepeat ? startedAt : startedAt + (clock.monotonic() - startedAt) / FUTILE_TIME_SHARE
+    const futileMs = mayRepeat ? 0 : clock.monotonic() - startedAt - SHORT_ROUND_MS
+    this.#nextEarlyRunAt = startedAt + futileMs / FUTILE_TIME_SHARE
     this.#isRunning = false
+  }
+
+  /** True if recent checks have found that a server with little room is in use. */
+  isUsageChanging(): boolean {
+    const count = this.context.backend.backend.archive?.usageChanges ?? 0
+    const now = this.context.clock.monotonic()
+    if (count !== this.#lastChange.count) this.#lastChange = { count, at: now }
+    return now - this.#lastChange.at < CHANGING_MS
   }
 
   /** A busy server can fill up between two rounds, and a draining backlog keeps adding jobs that may be deleted. */

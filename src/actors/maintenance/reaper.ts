@@ -79,6 +79,8 @@ const MAINTAIN_BATCH_SIZE = 500
 /** Once a minute by default. */
 const REAPS_PER_SPACE_CHECK = 12
 const MEMORY_CHECK_MS = 5_000
+/** Steady load can use up the last tenth of a small server between two ordinary checks. */
+const BUSY_MEMORY_CHECK_MS = 1_000
 const JITTER = 0.25
 
 export class Reaper extends Actor<ReaperMessage> {
@@ -126,12 +128,16 @@ export class Reaper extends Actor<ReaperMessage> {
   }
 
   /** An idle worker checks too, because other processes can fill the server. */
-  private watchMemory(): void {
+  private watchMemory(waitMs: number = MEMORY_CHECK_MS): void {
+    const onChecked = (): void => {
+      if (this.state === 'active' && this.archiver.isUsageChanging()) this.watchMemory(BUSY_MEMORY_CHECK_MS)
+    }
     const check = (): void => {
-      if (this.options.skips?.('maintain') !== true) void this.archiver.runIfNearlyFull()
+      if (this.options.skips?.('maintain') !== true) void this.archiver.runIfNearlyFull().then(onChecked)
       this.watchMemory()
     }
-    this.memoryTimer = this.options.timers.set(check, MEMORY_CHECK_MS, true)
+    this.options.timers.clear(this.memoryTimer)
+    this.memoryTimer = this.options.timers.set(check, waitMs, true)
   }
 
   protected override onStop(): void {

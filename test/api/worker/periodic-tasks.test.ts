@@ -129,6 +129,25 @@ describe('an idle fleet', () => {
     expect(checks).toBe(4)
   })
 
+  test('checks the memory every second, but only while the usage of a nearly full server changes', async () => {
+    let [checks, change] = [0, 1]
+    const isNearlyFull = async (): Promise<boolean> => {
+      checks += 1
+      archive.usageChanges += change
+      return false
+    }
+    const archive = { usageChanges: 0, isNearlyFull }
+    const fleet = newFleet({ archive: archive as Archive })
+    await fleet.add()
+    await fleet.run(10_500)
+    expect(checks).toBe(6)
+    change = 0
+    await fleet.run(5_000)
+    checks = 0
+    await fleet.run(20_000)
+    expect(checks).toBe(4)
+  })
+
   test('tries again after a round that could not make room', async () => {
     let rounds = 0
     const shortenHistory = async () => {

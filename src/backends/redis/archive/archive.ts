@@ -82,6 +82,10 @@ export class RedisArchive implements Archive {
     return this.pressure.isUnlimited
   }
 
+  get usageChanges(): number {
+    return this.pressure.usageChanges
+  }
+
   async isNearlyFull(): Promise<boolean> {
     // A single server has all queues, so any name stands for them.
     if (!this.session.servers.facts().isCluster && !(await this.pressure.mayBeFull('default'))) return false

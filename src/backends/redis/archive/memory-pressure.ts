@@ -20,6 +20,9 @@ const CONNECTION_BYTES = 128 * 1024
 /** One oversized request must not cost the whole history. */
 const REFUSED_BYTES_MAX = 4 * 2 ** 20
 
+/** Above this share of the limit, each change by this step shows that the server may fill up before the next check. */
+const CHANGE = { aboveShare: 0.7, step: 0.02 } as const
+
 type ServerQueues = readonly [string, ...string[]]
 
 /** `allkeys-*` does not count, because such a server would make room by evicting jobs. */
@@ -40,6 +43,8 @@ export class MemoryPressure {
   isUnlimited = false
   /** The queues whose server was beyond its reserve at its last check. */
   readonly overrunQueues = new Set<string>()
+  usageChanges = 0
+  private readonly lastShareByNode = new Map<string | undefined, number>()
   /** By the first queue of a server: the server's time at which its history was last found to be small. */
   private readonly smallHistoryAt = new Map<string, number>()
 
@@ -62,7 +67,7 @@ export class MemoryPressure {
   /** False if one command shows that the queue's server is not full, as it does on most servers. */
   async mayBeFull(queue: string): Promise<boolean> {
     const { session } = this
-    const { usedShare, limitBytes } = await memoryOf({ session, queue })
+    const { usedShare, limitBytes } = await this.observe(queue)
     this.isUnlimited = limitBytes === Infinity
     if ((usedShare ?? 0) <= USED_SHARE.low) this.overrunQueues.clear()
     return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
@@ -89,9 +94,21 @@ export class MemoryPressure {
     }
   }
 
+  private async observe(queue: string): Promise<ServerMemory> {
+    const { session } = this
+    const memory = await memoryOf({ session, queue })
+    const node = session.servers.nodeOf?.(session.keys(queue).key(Key.meta))
+    const share = firmShare(memory) ?? 0
+    const last = this.lastShareByNode.get(node)
+    if (last !== undefined && Math.abs(share - last) < CHANGE.step) return memory
+    this.lastShareByNode.set(node, share)
+    if (last !== undefined && share > CHANGE.aboveShare) this.usageChanges += 1
+    return memory
+  }
+
   private async isFull(queues: ServerQueues, refusedBytes: number): Promise<boolean> {
     const [queue] = queues
-    const memory = await memoryOf({ session: this.session, queue })
+    const memory = await this.observe(queue)
     for (const each of queues) {
       if (isBeyondReserve(memory)) this.overrunQueues.add(each)
       else this.overrunQueues.delete(each)
