@@ -49,7 +49,7 @@ export class Ceiling {
     const [largest] = history
     if (largest === undefined || sumOf(history) < limitBytes * HISTORY_SHARE_MIN) return { ceilingMessage: null }
     return {
-      ceilingMessage: `Redis uses ${Math.round(usedShare * 100)}% of maxmemory, so new workflows wait; delete finished jobs (holdfast purge ${largest.queue} --state ${largest.state} frees the most), or raise maxmemory`,
+      ceilingMessage: `Redis uses ${Math.round(usedShare * 100)}% of maxmemory, so new workflows wait; raise maxmemory, or delete the finished jobs that are older than every started workflow (holdfast purge ${largest.queue} --state ${largest.state} --older-than AGE)`,
     }
   }
 
