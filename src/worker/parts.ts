@@ -87,7 +87,7 @@ export function newReaper(
   engine: WorkerEngine,
   { leaseMs, reapMs }: WorkerSettings,
   published: Pick<Heartbeat, 'queues' | 'definitions'>,
-  links: Pick<ReaperOptions, 'skips' | 'afterGap' | 'onReaped' | 'onUnknown' | 'onOverdue'>,
+  links: Pick<ReaperOptions, 'skips' | 'startedCount' | 'afterGap' | 'onReaped' | 'onUnknown' | 'onOverdue'>,
 ): Reaper {
   const { backend, clock, timers, random, warn, retention, unknownTypeMs } = engine
   const { sharedRetention, dependencyResolver, checkSpace } = engine

@@ -215,6 +215,7 @@ export class Runtime {
   private createReaper(): Reaper {
     return newReaper(this.engine, this.settings, this.published, {
       skips: (task) => this.fleet.skips(task),
+      startedCount: () => this.startedCount,
       afterGap: () => this.keeper.afterGap(),
       onReaped: (reaped) => this.onReaped(reaped),
       onUnknown: (ids) => this.unattended.deadLettered(ids, UNKNOWN_TYPE),

@@ -50,6 +50,8 @@ export interface ReaperOptions extends ActorServices {
   /** This worker's lease duration. It is also assumed for workers that do not report theirs. */
   readonly leaseMs: number
   readonly reapMs: number
+  /** The number of jobs that this worker has started. */
+  readonly startedCount: () => number
   /** Returns true while the task is left to another worker. */
   readonly skips?: (task: ReaperTask) => boolean
   /** Renews this process's leases after a stall, so that the reaper does not recover them. Returns null otherwise. */
@@ -127,10 +129,12 @@ export class Reaper extends Actor<ReaperMessage> {
     if (this.options.backend.backend.archive !== undefined) this.watchMemory()
   }
 
-  /** An idle worker checks too, because other processes can fill the server. */
+  /** An idle worker checks too, because other processes can fill the server. Only a busy one checks more often. */
   private watchMemory(waitMs: number = MEMORY_CHECK_MS): void {
+    const startedBefore = this.options.startedCount()
     const onChecked = (): void => {
-      if (this.state === 'active' && this.archiver.isUsageChanging()) this.watchMemory(BUSY_MEMORY_CHECK_MS)
+      const isBusy = this.state === 'active' && this.options.startedCount() > startedBefore
+      if (this.archiver.isUsageChanging() && isBusy) this.watchMemory(BUSY_MEMORY_CHECK_MS)
     }
     const check = (): void => {
       if (this.options.skips?.('maintain') !== true) void this.archiver.runIfNearlyFull().then(onChecked)

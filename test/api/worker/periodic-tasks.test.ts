@@ -129,7 +129,7 @@ describe('an idle fleet', () => {
     expect(checks).toBe(4)
   })
 
-  test('checks the memory every second, but only while the usage of a nearly full server changes', async () => {
+  test('checks the memory every second, but only while it runs jobs and the usage of a nearly full server changes', async () => {
     let [checks, change] = [0, 1]
     const isNearlyFull = async (): Promise<boolean> => {
       checks += 1
@@ -138,13 +138,18 @@ describe('an idle fleet', () => {
     }
     const archive = { usageChanges: 0, isNearlyFull }
     const fleet = newFleet({ archive: archive as Archive })
-    await fleet.add()
+    await fleet.add({ handlers: [handle(task, () => {})] })
+    const work = async (ms: number): Promise<void> => {
+      checks = 0
+      for (let left = ms; left > 0; left -= 500) await Promise.all([fleet.client.enqueue(task, null), fleet.run(500)])
+    }
     await fleet.run(10_500)
+    expect(checks).toBe(2)
+    await work(10_000)
     expect(checks).toBe(6)
     change = 0
-    await fleet.run(5_000)
-    checks = 0
-    await fleet.run(20_000)
+    await work(5_000)
+    await work(20_000)
     expect(checks).toBe(4)
   })
 
