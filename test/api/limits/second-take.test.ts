@@ -77,6 +77,13 @@ test.each<[string, (io: () => unknown) => Sync]>([
       await takeTwice(paused)(key, ctx)
     },
   ],
+  [
+    'a parallel take has paid for a call',
+    (io) => async (key, ctx) => {
+      await ctx.take(all, { key })
+      await Promise.all([ctx.take(all).then(() => io()), ctx.take(paused, { key })])
+    },
+  ],
 ])('refunds nothing and stays in memory if %s', async (_, handlerWith) => {
   const { hf, io, wait, start, enqueue, pass, counts, usedOfAll } = limitScene()
   for (const scope of [{}, { key: 'acme' }]) await wait(hf.pauseLimit(paused, { for: '1m', ...scope }))

@@ -130,7 +130,9 @@ export class LimitTakes {
     const { joint, step, isChained } = take
     const times = joint.accept()
     const grants = joint.requests.map((request, index) => ({ request, grantedAt: times[index] as number }))
-    if (!this.#wouldRepeatGrant()) this.#chain = grants
+    // The handler can use this grant for a call while a parallel take waits.
+    if (this.#awaited.some((other) => other !== take)) this.#chain = []
+    else if (!this.#wouldRepeatGrant()) this.#chain = grants
     else if (isChained && this.#chain.length > 0) this.#chain.push(...grants)
     else this.#chain = []
     for (const name of namesOf(take)) this.#granted.set(name, (this.#granted.get(name) ?? new Set()).add(step))
