@@ -39,7 +39,7 @@ import type { ResumeContext } from './subjobs/replay-progress.ts'
 const STATES_PER_READ = 1_000
 
 type Context = Pick<Engine, 'clock' | 'logger' | 'middleware' | 'namespace' | 'dependencyResolver' | 'bodyBytesMax'> &
-  Pick<Engine, 'limits' | 'timers'> &
+  Pick<Engine, 'limits' | 'cancelledWaiters' | 'timers'> &
   ResumeContext
 
 /** Adds the bulk calls, `dashboard()` and the stubs for other libraries' methods, and freezes the client. */

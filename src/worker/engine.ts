@@ -100,6 +100,7 @@ export interface Engine extends ActorServices {
   /** Builds the job of an entity's message, and runs the `enqueue` hooks of exactly this middleware. */
   readonly prepareMessage: (message: OutgoingMessage, middleware: readonly Middleware[]) => JobDefinition
   readonly limits: AttemptEnvironment['limits']
+  readonly cancelledWaiters: { deferDuring<T>(work: () => Promise<T>): Promise<T> }
   readonly eraseJobs: EraseJobs
   readonly stateWatches: WriteObserver
   readonly dependencyResolver: DependencyResolver

@@ -51,7 +51,7 @@ type Request = Omit<BulkTask, 'states' | 'isSelected' | 'asOf' | 'askedAt'>
 /** `onCounted` is awaited before the first change. Jobs that are enqueued in the meantime are not selected. */
 export function bulkCalls(
   client: ClientMethods,
-  context: ReplayOnceContext & Pick<Engine, 'random'>,
+  context: ReplayOnceContext & Pick<Engine, 'random' | 'cancelledWaiters'>,
   onCounted?: (counts: StateCounts) => Promise<void>,
 ): BulkClient {
   async function run(given: Request, options: BulkOptions): Promise<BulkResult> {

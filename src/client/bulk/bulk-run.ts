@@ -14,6 +14,7 @@ import { parseInstant } from '../../core/time/instant.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { ClientMethods } from '../../dashboard/server/data-source.ts'
 import type { BulkAttempt, BulkCheckpoint, BulkRunner, BulkTask } from '../../definitions/bulk-task.ts'
+import type { Engine } from '../../worker/engine.ts'
 import type { ReplayOnceContext } from '../jobs/replay-once.ts'
 import { BulkReplay } from './bulk-replay.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
@@ -43,7 +44,7 @@ export class BulkRun implements BulkRunner {
   constructor(
     private readonly task: BulkTask,
     private readonly client: ClientMethods,
-    private readonly context: ReplayOnceContext,
+    private readonly context: ReplayOnceContext & Pick<Engine, 'cancelledWaiters'>,
   ) {}
 
   async #nextBatch(cursor: string | null, isOldestFirst = false, isContinued = false): Promise<Batch> {
@@ -103,7 +104,10 @@ export class BulkRun implements BulkRunner {
   async run(start: Parameters<BulkRunner['run']>[0], attempt: BulkAttempt): Promise<BulkCheckpoint> {
     const replay = this.task.action === 'replay' ? new BulkReplay(this.task, attempt, this.client, this.context) : null
     const first = { cursor: null, done: 0, skipped: 0, failed: 0, errors: [], ...start }
-    let checkpoint = await this.#runPass(first, attempt, replay)
+    const firstPass = (): Promise<BulkCheckpoint> => this.#runPass(first, attempt, replay)
+    // Removing a waiter from a named limit can make other waiters `queued`, and later pages would not list them.
+    const mayMissWoken = this.task.action === 'cancel' && !this.task.states.includes('queued')
+    let checkpoint = await (mayMissWoken ? this.context.cancelledWaiters.deferDuring(firstPass) : firstPass())
     if (checkpoint.sequencePass === 'needed')
       checkpoint = await this.#runPass({ ...checkpoint, sequencePass: 'started' }, attempt, replay)
     await attempt.save(checkpoint)

@@ -7,7 +7,10 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { JobSteps, LimitTicket, StepQuery, StoredJob } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import { headOf, type StepHead } from '../../rules/steps/checkpoint.ts'
+
+const BATCH_SIZE = 1_000
 
 interface Waiter {
   readonly job: JobId
@@ -21,6 +24,8 @@ const mayWait = (job: StoredJob | null): job is StoredJob =>
 
 export class CancelledWaiters {
   readonly #readHeads: (query: StepQuery) => Promise<JobSteps | null>
+  readonly #deferred: Waiter[] = []
+  #deferrals = 0
 
   constructor(
     private readonly backend: BackendActor,
@@ -39,9 +44,24 @@ export class CancelledWaiters {
     return this.find(reply?.jobs ?? [])
   }
 
+  /** Defers this client's removals until `work` has ended. */
+  async deferDuring<T>(work: () => Promise<T>): Promise<T> {
+    this.#deferrals += 1
+    try {
+      return await work()
+    } finally {
+      this.#deferrals -= 1
+      for (const batch of batchesOf(this.#deferred.splice(0), BATCH_SIZE)) await this.remove(batch)
+    }
+  }
+
   /** Waits for the wake-ups too, because the caller may be a command that exits next. */
   async remove(waiters: readonly Waiter[]): Promise<void> {
     if (waiters.length === 0) return
+    if (this.#deferrals > 0) {
+      this.#deferred.push(...waiters)
+      return
+    }
     await Promise.allSettled(
       waiters.map(({ job, limitId, ticket }) =>
         this.limits.send({ id: limitId, windows: [] }, { kind: 'leave', ticket, job, isCancelled: true }),
