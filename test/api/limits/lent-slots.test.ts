@@ -124,3 +124,13 @@ test('does not lend the slot of a batch', async () => {
   await pass(2_000)
   expect(await sendsMail()).toBe(false)
 })
+
+test('resolves a resize only when the lenders fit too', async () => {
+  const { wait, pass, start, enqueue, counts } = limitScene()
+  await enqueue(4, ownKey)
+  const worker = await start((key, ctx) => page(key, ctx, '5s'), { concurrency: 4 })
+  await pass(1_000)
+  await wait(worker.resize({ concurrency: 2 }))
+  await pass(100)
+  expect(await counts()).toMatchObject({ completed: 4 })
+})

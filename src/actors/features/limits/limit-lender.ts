@@ -78,6 +78,10 @@ export class LimitLender implements LimitSlots, ClaimRule, WorkerService {
     return this.#lenders.size > 0
   }
 
+  get isOverbooked(): boolean {
+    return [...this.#runsLeft.values()].some((left) => left < 0)
+  }
+
   get skipsJobs(): boolean {
     return [...this.#runsLeft.values()].some((left) => left <= 0)
   }
