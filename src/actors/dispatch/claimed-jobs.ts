@@ -254,7 +254,7 @@ export class ClaimedJobs {
     this.prefetch.armOverdueTimer(this.options.env, () => this.host.tell({ type: 'prefetchOverdue' }))
   }
 
-  private releaseBuffered(matches: (actor: JobActor) => boolean): void {
+  releaseBuffered(matches: (actor: JobActor) => boolean): void {
     for (const room of this.rooms) this.releaseUnstarted(room.takeMatching(matches))
   }
 

@@ -1,6 +1,6 @@
 /** Tests the slots of handlers that wait in memory for a named limit. */
 import { handle, handleBatch, type JobContext } from 'holdfast'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { limitScene, mail, type Sync, sync, tenantLimit } from './limit-scene.ts'
 
 const ownKey = (n: number): string => `tenant-${n}`
@@ -133,4 +133,19 @@ test('resolves a resize only when the lenders fit too', async () => {
   await wait(worker.resize({ concurrency: 2 }))
   await pass(100)
   expect(await counts()).toMatchObject({ completed: 4 })
+})
+
+test('claims whole batches beside lenders, and releases the surplus jobs of their handler', async () => {
+  const { hf, store, io, wait, pass, enqueue, counts } = limitScene()
+  const mailer = handleBatch(mail, () => io(), { size: 100 })
+  await enqueue(9, ownKey)
+  await wait(hf.worker({ handlers: [handle(sync, (key, ctx) => page(key, ctx)), mailer], concurrency: 10 }))
+  await pass(1_000)
+  const mails = Array.from({ length: 300 }, () => ({ job: mail, input: 1 }))
+  const syncs = Array.from({ length: 10 }, (_, n) => ({ job: sync, input: ownKey(9 + n) }))
+  const call = vi.spyOn(store, 'call')
+  await wait(hf.enqueueMany([...mails, ...syncs]))
+  await pass(5_000)
+  expect(call.mock.calls.filter(([type]) => type === 'job.ackAndClaim').length).toBeLessThan(50)
+  expect(await counts()).toMatchObject({ completed: 300, running: 10, queued: 9 })
 })

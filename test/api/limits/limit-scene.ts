@@ -10,7 +10,7 @@ export const mail = defineJob<number>('mail')
 export type Sync = (key: string, ctx: JobContext) => unknown
 
 export function limitScene() {
-  const { world, process, client: hf } = virtualClient(() => ({}))
+  const { world, process, store, client: hf } = virtualClient(() => ({}))
   const wait = <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
   const pass = (ms: number) => world.run(world.time + ms)
   /** Stands for a request to a provider. */
@@ -22,7 +22,7 @@ export function limitScene() {
     return (await wait(hf.get(id)))?.state === 'completed'
   }
   return {
-    ...{ hf, wait, pass, io, mailer, completesSoon },
+    ...{ hf, store, wait, pass, io, mailer, completesSoon },
     start: (run: Sync, options: Partial<WorkerOptions> = {}) =>
       wait(hf.worker({ handlers: [handle(sync, run), mailer], concurrency: 10, ...options })),
     enqueue: (length: number, keyOf = (_: number) => 'acme') =>

@@ -4,11 +4,11 @@
  * waiting run still has its connections and its memory.
  */
 
-import type { Heartbeat } from '../../../backends/protocol/index.ts'
+import type { Claim, ClaimResult, Heartbeat } from '../../../backends/protocol/index.ts'
 import type { TimerHandle } from '../../../core/clock.ts'
 import type { AttemptOwner } from '../../attempt/attempt-owner.ts'
 import type { LimitSlots } from '../../attempt/limits/limit-slots.ts'
-import type { AnyHandler, ClaimDraft, ClaimRule } from '../../dispatch/collaborators.ts'
+import type { AnyHandler, ClaimDraft, Collaborator } from '../../dispatch/collaborators.ts'
 import { LentSlots } from '../../dispatch/lent-slots.ts'
 import type { ServiceHost, WorkerService } from '../../worker-service.ts'
 
@@ -16,12 +16,14 @@ const REPORTED_WAITS_MAX = 200
 /** The waits that begin within this time share one extra heartbeat. */
 const REPORT_DELAY_MS = 1_000
 
-export class LimitLender implements LimitSlots, ClaimRule, WorkerService {
+export class LimitLender implements LimitSlots, Collaborator, WorkerService {
   /** The name of the limit for which each run waits. */
   readonly #waits = new Map<AttemptOwner, string>()
   readonly #lenders = new Map<AttemptOwner, AnyHandler>()
   /** Null until a run lends its slot. The dispatcher does not call this class before then. */
   #slots: LentSlots | null = null
+  /** True if the last claim has left a backlog without queue limits, and has brought no job for a lender's handler. */
+  #hasOtherBacklog = false
   #reportTimer: TimerHandle = null
 
   constructor(private readonly host: ServiceHost) {}
@@ -36,6 +38,7 @@ export class LimitLender implements LimitSlots, ClaimRule, WorkerService {
     // A thread stays with its run, and the jobs of a batch share their slot.
     if (heldSlots < dispatcher.concurrency / 2 || handler?.kind !== 'inline' || handler.batch !== undefined) return
     this.#lenders.set(run, handler)
+    this.#hasOtherBacklog = false
     dispatcher.releasePrefetched((job) => env.handlers.get(job) === handler)
     this.#slots ??= this.#attach()
     this.#slots.lend(run)
@@ -75,7 +78,7 @@ export class LimitLender implements LimitSlots, ClaimRule, WorkerService {
   }
 
   get stopsPrefetch(): boolean {
-    return this.#lenders.size > 0
+    return this.#lenders.size > 0 && !this.#hasOtherBacklog
   }
 
   get isOverbooked(): boolean {
@@ -91,9 +94,24 @@ export class LimitLender implements LimitSlots, ClaimRule, WorkerService {
     return handlers.filter((handler) => (runsLeft.get(handler) ?? 1) > 0)
   }
 
-  /** All jobs of the reply may be for one handler. */
+  /** All jobs of the reply may be for one handler. Small claims would slow down the backlog of another, though. */
   shapeClaim(draft: ClaimDraft): void {
+    if (this.#hasOtherBacklog) return
     for (const left of this.#runsLeft.values()) if (left > 0) draft.wanted = Math.min(draft.wanted, left)
+  }
+
+  /** Releases the last jobs of a claim that has brought too many for a lender's handler. */
+  onJobsBuffered(_claim: Claim, { jobs }: ClaimResult): void {
+    if (this.#lenders.size === 0) return
+    const { dispatcher, env } = this.host
+    const runsLeft = this.#runsLeft
+    this.#hasOtherBacklog = dispatcher.claims.hasBacklog && !jobs.some((job) => runsLeft.has(env.handlers.get(job)))
+    for (const [handler, left] of runsLeft) {
+      if (left >= 0) continue
+      const leased = new Set(dispatcher.leased.map(({ job }) => job))
+      const surplus = new Set(jobs.filter((job) => leased.has(job) && env.handlers.get(job) === handler).slice(left))
+      dispatcher.jobs.releaseBuffered(({ job }) => surplus.has(job))
+    }
   }
 
   #reportSoon(): void {
