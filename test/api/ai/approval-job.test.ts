@@ -20,7 +20,7 @@ interface Variant {
   readonly hasGuard?: boolean
   readonly awaitsAnswer?: boolean
   /** How the handler prevents a second refund. */
-  readonly afterRefund?: 'omits the tool' | 'rejects the input'
+  readonly afterRefund?: 'omits the tool' | 'rejects the input' | 'answers by itself'
 }
 
 describe.each(SDKS)('AI SDK $version', (sdk) => {
@@ -41,6 +41,12 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
         expect(await ai.streamText({ model: checker, messages: history }).text).toBe('safe')
       }
       const prevention = refund.mock.calls.length > 0 && variant.afterRefund
+      if (prevention === 'answers by itself')
+        return ReadableStream.from([
+          { type: 'text-start', id: '0' },
+          { type: 'text-delta', id: '0', delta: 'Done' },
+          { type: 'text-end', id: '0' },
+        ])
       const refunds = { inputSchema: inputSchema.refine(() => prevention !== 'rejects the input'), execute: refund }
       const tools = {
         ...durableTools(ctx, { mail: { inputSchema, execute: mail } }),
@@ -140,6 +146,13 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
       expect(JSON.stringify(model.doStreamCalls.at(-1)?.prompt)).toMatch(prompt)
       for (const mock of [refund, onFinish]) expect(mock).toHaveBeenCalledOnce()
     })
+  })
+
+  test('keeps the result if a retry answers without the SDK', async () => {
+    const { page, approve, refund } = await ask([REFUND, FAILURE], { afterRefund: 'answers by itself' })
+    await approve()
+    await expectTranscript(page, 'Hi / output-available Done')
+    expect(refund).toHaveBeenCalledOnce()
   })
 
   test('repeats no step when its dead letter is resumed', async () => {

@@ -43,6 +43,8 @@ export class CallRun {
       },
     })
     const answer = message ?? continued
+    // A retry can answer without the SDK. It must not replace the result that an earlier attempt has published.
+    if (decided?.needsAnswer && !decided.hasStarted && ctx.attempt > 1) decided.refuse()
     // SDK 7 streams no result for a tool that it does not have.
     if (decided?.isRefused && this.hasEarlierResult === undefined) await this.#backUp(answer, recorder)
     // An earlier attempt may have run a tool that this attempt lacks.
