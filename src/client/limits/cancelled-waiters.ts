@@ -3,12 +3,12 @@
  * failure never fails the cancellation: the limit's own checks drop such entries later.
  */
 import { type LimitCalls, mergeItems } from '../../actors/attempt/limits/limit-calls.ts'
+import { type ReadHeads, readStoredWait } from '../../actors/attempt/limits/stored-wait.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
-import type { JobSteps, LimitTicket, StepQuery, StoredJob } from '../../backends/protocol/index.ts'
+import type { LimitTicket, StoredJob } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
-import { headOf, type StepHead } from '../../rules/steps/checkpoint.ts'
 
 const BATCH_SIZE = 1_000
 
@@ -23,7 +23,7 @@ const mayWait = (job: StoredJob | null): job is StoredJob =>
   (job?.state === 'scheduled' || job?.state === 'queued') && Boolean(job.leaseEpoch)
 
 export class CancelledWaiters {
-  readonly #readHeads: (query: StepQuery) => Promise<JobSteps | null>
+  readonly #readHeads: ReadHeads
   readonly #deferred: Waiter[] = []
   #deferrals = 0
 
@@ -71,13 +71,7 @@ export class CancelledWaiters {
   }
 
   async #read({ id: job, leaseEpoch }: StoredJob): Promise<readonly Waiter[]> {
-    let wait: StepHead | undefined
-    for (let after: number | undefined = 0; after !== undefined; ) {
-      const page: JobSteps | null = await this.#readHeads({ id: job, after })
-      wait = page?.steps.map(headOf).findLast(({ limitWait }) => limitWait) ?? wait
-      after = page?.more ? page.steps.at(-1)?.number : undefined
-    }
-    if (wait?.limitTickets === undefined || wait.leaseEpoch !== leaseEpoch) return []
-    return wait.limitTickets.map(([limitId, ticket]) => ({ job, limitId, ticket }))
+    const wait = await readStoredWait(this.#readHeads, job, leaseEpoch)
+    return (wait?.limitTickets ?? []).map(([limitId, ticket]) => ({ job, limitId, ticket }))
   }
 }

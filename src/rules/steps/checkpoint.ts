@@ -51,6 +51,8 @@ export interface StepHead {
   readonly limitWait?: { readonly id: string; readonly cost: number; readonly rank?: LimitRank }
   /** Set beside `limitWait`: the job's places in waiting lists. A client without the codec can read them here. */
   readonly limitTickets?: readonly (readonly [id: string, ticket: LimitTicket])[]
+  /** Set beside `limitWait` if the run's earlier grants have paid for no call, so that the job can run early. */
+  readonly hasRefundedGrants?: boolean
   /** Set in a bookkeeping checkpoint: whether the code that continues the job lacks this call of `ctx.patched`. */
   readonly patch?: { readonly marker: string; readonly isIgnored: boolean }
   /** Set in a bookkeeping checkpoint of a replay: the job from whose id the idempotency keys of steps are derived. */

@@ -1,6 +1,6 @@
 /** Tests that a cancellation finds the entries of its job. `limit-waiters.suite.ts` tests a backlog on each store. */
-import { expect, test } from 'vitest'
-import { limitScene, type Sync, sync, tenantLimit } from './limit-scene.ts'
+import { expect, test, vi } from 'vitest'
+import { all, limitScene, type Sync, sync, tenantLimit } from './limit-scene.ts'
 
 const api = tenantLimit(1, '1h')
 
@@ -49,4 +49,44 @@ test('cancels every scheduled waiter, although the first page has the first wait
   await wait(hf.cancelMany({ state: 'scheduled' }))
   expect(await counts()).toMatchObject({ cancelled: 511 })
   expect(await wait(hf.limitUsage(api))).toMatchObject({ waiting: 0 })
+})
+
+/** Cancels 50 waiters with two takes each while no worker runs. One job remains behind them. */
+async function cancelBacklog(hasCallBetween: boolean) {
+  const scene = limitScene()
+  const { hf, io, wait, pass, start, enqueue } = scene
+  const run = vi.fn<Sync>(async (key, ctx) => {
+    await ctx.take(all)
+    if (hasCallBetween) await io()
+    await ctx.take(api, { key })
+  })
+  await wait(hf.take(api, { key: 'acme' }))
+  const worker = await start(run)
+  const backlog = await enqueue(50)
+  await pass(2_000)
+  const { id } = await wait(hf.enqueue(sync, 'acme'))
+  await pass(100_000)
+  // The periodic check has run no handler.
+  expect(run).toHaveBeenCalledTimes(51)
+  await wait(worker.stop())
+  for (const job of backlog) await wait(hf.cancel(job.id))
+  const dueAt = async () => Number((await wait(hf.get(id)))?.runAt)
+  return { ...scene, run, dueAt }
+}
+
+test('moves up a job with two takes in a row, and refunds its first take again', async () => {
+  const { pass, start, run, counts, usedOfAll, dueAt } = await cancelBacklog(false)
+  expect(await counts()).toMatchObject({ queued: 1 })
+  const wokenAt = await dueAt()
+  await start(run)
+  await pass(2_000)
+  expect([(await counts()).scheduled, await usedOfAll()]).toEqual([1, 0])
+  expect(Math.round(((await dueAt()) - wokenAt) / 3_600_000)).toBe(1)
+})
+
+test('does not wake a job that would repeat a call between its takes', async () => {
+  const { pass, start, run } = await cancelBacklog(true)
+  await start(run)
+  await pass(2_000)
+  expect(run).toHaveBeenCalledTimes(51)
 })

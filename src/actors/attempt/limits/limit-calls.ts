@@ -73,6 +73,7 @@ export class LimitCalls {
     return mergeItems(async (changes) => {
       const reply = await this.services.backend.ask('limit.change', { id, windows, changes })
       void this.waker.onReply(id, reply)
+      if (changes.some((change) => change.kind === 'leave' && change.isCancelled)) this.waker.onCancelled(reply)
       return reply.results
     })
   }

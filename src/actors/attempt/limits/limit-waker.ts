@@ -11,6 +11,7 @@ import { caughtCode } from '../../../core/telemetry.ts'
 import type { ActorServices } from '../../kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../kernel/job-reads.ts'
 import type { LimitWatch } from './limit-watch.ts'
+import { type ReadHeads, readStoredWait } from './stored-wait.ts'
 
 /** A job can be woken before the ack that suspends it. That ack has usually arrived after this time. */
 const ACK_MS = 200
@@ -24,6 +25,8 @@ interface Waiter {
   /** Empty for a caller that watches the record itself. */
   readonly job: string
 }
+
+const toWaiter = ([status, entry]: LimitNotice): Waiter => ({ status, ...parseEntry(entry) })
 
 /** A mistake is harmless, because a job that runs presents its ticket and gets its place back. */
 function hasStoppedWaiting({ status, ticket }: Waiter, job: StoredJob | null): boolean {
@@ -54,6 +57,20 @@ export class LimitWaker {
   /** Never rejects. */
   onReply(id: string, reply: Changed | Promise<Changed>): Promise<void> {
     return this.#track(this.#follow(id, reply))
+  }
+
+  /** After a cancellation, an urgent waiter also gets an earlier time if its job has made no call between its takes. */
+  onCancelled({ notices }: Changed): void {
+    for (const waiter of notices.map(toWaiter))
+      if (waiter.status === 'idle' && waiter.job !== '' && !shouldRun(waiter))
+        void this.#track(this.#promoteIfRefunded(waiter).catch(() => undefined))
+  }
+
+  async #promoteIfRefunded(waiter: Waiter): Promise<void> {
+    const readHeads: ReadHeads = async (query) =>
+      (await this.services.backend.ask('job.steps', { queries: [query], headsOnly: true })).jobs[0] ?? null
+    const wait = await readStoredWait(readHeads, waiter.job, waiter.ticket.epoch)
+    if (wait?.hasRefundedGrants) await this.#promote([waiter])
   }
 
   /** Completes the wake-ups that have begun, because the process may be frozen or closed next. Never rejects. */
@@ -124,7 +141,7 @@ export class LimitWaker {
   async #visit(id: string, notices: readonly LimitNotice[], hasLostCaller: boolean): Promise<readonly LimitLeave[]> {
     const { backend, timers } = this.services
     const waiters = notices
-      .map(([status, entry]): Waiter => ({ status, ...parseEntry(entry) }))
+      .map(toWaiter)
       .filter(({ status, ticket }) => !this.watch.notify(id, ticket, status !== 'front' && status !== 'idle'))
     const gone = waiters.filter(
       ({ job, status }) => job === '' && (hasLostCaller || status === 'late' || status === 'stuck'),

@@ -42,21 +42,31 @@ interface Take {
   since?: number | undefined
   /** The last estimate of the grant's time, on the record's clock. */
   expectedAt?: number | undefined
+  /** The earliest `expectedAt` with which the take has refunded its chain. A run before then may refund again. */
+  refundsUntil?: number | undefined
   /** The position of a ticket that release 0.9.0 has stored. */
   oldPosition?: number | undefined
 }
 
 const namesOf = ({ joint }: Take): readonly string[] => joint.requests.map(({ id }) => splitLimitId(id).name)
 
+/** True if the job has run before its expected turn, for example because the waiters ahead were cancelled. */
+const isEarlyRepeat = ({ joint, result, refundsUntil = 0 }: Take): boolean =>
+  joint.awaited.followsGrant === true && result !== undefined && result.at < refundsUntil
+
 /** Without a key, a free slot would only go to the next job that waits for the same limit. */
-const mayRefundChain = ({ isChained, joint }: Take): boolean => isChained && splitLimitId(joint.awaited.id).key !== null
+const mayRefundChain = (take: Take): boolean =>
+  (take.isChained || isEarlyRepeat(take)) && splitLimitId(take.joint.awaited.id).key !== null
 
 /** Release 0.9.0 reads and writes only the third member. It lets a ticket of an unknown list join one of its own. */
 type StoredTicket = readonly [
   id: string,
   step: string | null,
   old: { readonly from: number },
-  place?: { readonly ticket: LimitTicket; readonly waits: number } & Pick<Take, 'since' | 'expectedAt'>,
+  place?: { readonly ticket: LimitTicket; readonly waits: number } & Pick<
+    Take,
+    'since' | 'expectedAt' | 'refundsUntil'
+  >,
 ]
 const OLD_TICKET = { level: -1, listId: -1, from: 0, to: 0 }
 
@@ -152,6 +162,7 @@ export class LimitTakes {
       joint.waits = place?.waits ?? 0
       take.since = place?.since
       take.expectedAt = place?.expectedAt
+      take.refundsUntil = place?.refundsUntil
       if (place === undefined) take.oldPosition = old.from
       return
     }
@@ -267,7 +278,10 @@ export class LimitTakes {
       ...takes.map(({ joint }) => [joint.awaited.id, joint.ticket as LimitTicket] as const),
       ...this.#tickets.flatMap(([limitId, , , place]) => (place ? [[limitId, place.ticket] as const] : [])),
     ].slice(0, HEAD_TICKETS_MAX)
-    if (!this.#store({ limitWait: { id, cost, rank }, limitTickets }, retries)) return null
+    for (const take of refundsChain ? takes : [])
+      take.refundsUntil = Math.min(take.refundsUntil ?? Number.POSITIVE_INFINITY, take.expectedAt ?? 0)
+    const head = { limitWait: { id, cost, rank }, limitTickets, ...(refundsChain && { hasRefundedGrants: true }) }
+    if (!this.#store(head, retries)) return null
     if (refundsChain) this.#refundChain()
     return delayMs
   }
@@ -284,14 +298,17 @@ export class LimitTakes {
   }
 
   /** Returns false if the job has no room for more bookkeeping. */
-  #store(head: Pick<StepHead, 'limitWait' | 'limitTickets'>, tries: readonly StoredTry[]): boolean {
+  #store(
+    head: Pick<StepHead, 'limitWait' | 'limitTickets' | 'hasRefundedGrants'>,
+    tries: readonly StoredTry[],
+  ): boolean {
     const waiting = this.#awaited.filter(({ joint }) => joint.ticket !== undefined)
     const tickets = [
-      ...waiting.map(({ joint: { awaited, ticket, waits }, step, since, expectedAt }) => [
+      ...waiting.map(({ joint: { awaited, ticket, waits }, step, since, expectedAt, refundsUntil }) => [
         awaited.id,
         step?.name ?? null,
         OLD_TICKET,
-        { ticket, waits, since, expectedAt },
+        { ticket, waits, since, expectedAt, refundsUntil },
       ]),
       ...this.#tickets,
     ]
