@@ -3,6 +3,7 @@ import { handle, handleBatch, type JobContext } from 'holdfast'
 import { expect, test, vi } from 'vitest'
 import { limitScene, mail, type Sync, sync, tenantLimit } from './limit-scene.ts'
 
+const CALL_DEADLINE_MS = 10_000
 const ownKey = (n: number): string => `tenant-${n}`
 
 async function page(key: string, ctx: Pick<JobContext, 'take'>, per = '1h'): Promise<void> {
@@ -88,6 +89,19 @@ test('continues without a slot after the call deadline', async () => {
   expect(await counts()).toMatchObject({ completed: 1, running: 2 })
 })
 
+test('continues every lender after one call deadline', async () => {
+  const { hf, wait, pass, start, enqueue, counts } = limitScene()
+  await start((key, ctx) => page(key, ctx, key.startsWith('holder') ? '1h' : '2s'), { concurrency: 6 })
+  await enqueue(3, (n) => `holder-${n}`)
+  await pass(100)
+  await enqueue(3, ownKey)
+  for (const _ of [1, 2, 3]) await wait(hf.enqueue(mail, 600_000))
+  await pass(CALL_DEADLINE_MS)
+  expect(await counts()).toMatchObject({ completed: 0, running: 9 })
+  await pass(3_000)
+  expect(await counts()).toMatchObject({ completed: 3, running: 6 })
+})
+
 test('has the same number of slots after a lender is cancelled', async () => {
   const { hf, wait, pass, counts, id } = await lendToMail((key, ctx) => page(key, ctx), 2_000)
   await pass(1_000)
@@ -114,6 +128,13 @@ test.each([
   const handlers = [handle(sync, (key, ctx) => page(key, ctx), { needs }), handle(mail, () => null, { needs })]
   await wait(hf.worker({ handlers, concurrency: 2, resources: { db } }))
   expect(await sendsMail()).toBe(runs)
+})
+
+test('does not spend the timeout of a step on the wait for a slot', async () => {
+  const run: Sync = (key, ctx) => ctx.step('page', () => page(key, ctx, '2s'), { timeout: '3s' })
+  const { hf, wait, pass, id } = await lendToMail(run, 4_000)
+  await pass(5_000)
+  expect(await wait(hf.get(id))).toMatchObject({ state: 'completed' })
 })
 
 test('does not lend the slot of a batch', async () => {

@@ -83,6 +83,8 @@ export interface TakeHost {
   isRunning(step: string): boolean
   /** Returns the number of a running step's current try. */
   tryOf(step: string): number
+  /** True while the timeout of a step is counting. */
+  hasTimedStep(): boolean
   /** A take has started to wait, or has ended. */
   onChange(): void
 }
@@ -347,6 +349,8 @@ export class LimitTakes {
   regainSlot(): Promise<void> | null {
     const regained = this.#owner.env.limitSlots?.regain(this.#owner) ?? null
     if (regained === null) return null
+    // Pausing the timeout would not be enough: the take could lose its units during the wait, and need another window.
+    if (this.host?.hasTimedStep()) this.takeSlotBack()
     this.#owner.activity?.pauseDuring(regained)
     return this.#waited.runDuring(regained)
   }

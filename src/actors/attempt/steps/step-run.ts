@@ -212,6 +212,8 @@ export class StepRun implements RunningSteps {
     this.#suspender.takes ??= new LimitTakes(this.#checkpoints, {
       isRunning: (name) => this.#running.has(name),
       tryOf: (name) => (this.#running.get(name) as StepCall).attempt,
+      hasTimedStep: () =>
+        [...this.#running.values()].some((call) => call instanceof StepCall && call.hasTimeout && call.isCalling),
       onChange: () => this.#suspender.checkIdle(),
     })
     this.#checkpoints.order.beforeResult = this.#regainSlot

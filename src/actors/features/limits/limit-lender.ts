@@ -51,9 +51,18 @@ export class LimitLender implements LimitSlots, Collaborator, WorkerService {
   }
 
   regain(run: AttemptOwner): Promise<void> | null {
-    if (this.#slots?.has(run)) return this.#slots.waitForSlot(run).then(() => this.takeBack(run))
+    if (this.#slots?.has(run)) return this.#waitForSlot(this.#slots, run)
     this.takeBack(run)
     return null
+  }
+
+  /** `LentSlots` lets only one run continue per call deadline, so each run has a timer of its own. */
+  async #waitForSlot(slots: LentSlots, run: AttemptOwner): Promise<void> {
+    const { timers, backend } = run.env
+    const timer = timers.set(() => slots.takeBack(run), backend.deadlineMs)
+    await slots.waitForSlot(run)
+    timers.clear(timer)
+    this.takeBack(run)
   }
 
   takeBack(run: AttemptOwner): void {
