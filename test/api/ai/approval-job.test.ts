@@ -1,4 +1,5 @@
 /** The job that runs an approved tool and the answer to it. */
+import { defineLimit, type JobContext } from 'holdfast'
 import { answerApproval, durableModel, durableTools } from 'holdfast/ai'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
@@ -17,6 +18,8 @@ const inputSchema = z.object({})
 interface Variant {
   readonly settings?: object
   readonly streamOptions?: object
+  readonly beforeMail?: (ctx: JobContext<unknown>) => Promise<unknown>
+  readonly skipsSdk?: () => boolean
   readonly hasGuard?: boolean
   readonly awaitsAnswer?: boolean
   /** How the handler prevents a second refund. */
@@ -41,15 +44,16 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
         expect(await ai.streamText({ model: checker, messages: history }).text).toBe('safe')
       }
       const prevention = refund.mock.calls.length > 0 && variant.afterRefund
-      if (prevention === 'answers by itself')
+      if (prevention === 'answers by itself' || variant.skipsSdk?.())
         return ReadableStream.from([
           { type: 'text-start', id: '0' },
           { type: 'text-delta', id: '0', delta: 'Done' },
           { type: 'text-end', id: '0' },
         ])
       const refunds = { inputSchema: inputSchema.refine(() => prevention !== 'rejects the input'), execute: refund }
+      const sendMail = () => variant.beforeMail?.(ctx).then(mail) ?? mail()
       const tools = {
-        ...durableTools(ctx, { mail: { inputSchema, execute: mail } }),
+        ...durableTools(ctx, { mail: { inputSchema, execute: sendMail } }),
         ...(prevention !== 'omits the tool' &&
           durableTools(ctx, { refund: refunds }, { refund: { approver: 'server' } })),
       }
@@ -153,6 +157,31 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     await approve()
     await expectTranscript(page, 'Hi / output-available Done')
     expect(refund).toHaveBeenCalledOnce()
+  })
+
+  test('keeps the result if a run answers without the SDK after a wait for a limit', async () => {
+    const limit = defineLimit('mails', [{ limit: 1, per: '1h' }])
+    const { hf, page, history, approve, refund } = await ask([REFUND, MAIL], {
+      afterRefund: 'answers by itself',
+      beforeMail: (ctx) => ctx.take(limit),
+    })
+    const grant = await hf.take(limit)
+    await approve()
+    await expectEventually(async () => (await hf.limitUsage(limit))?.waiting).toBe(1)
+    await expectEventually(async () => (await hf.stats()).counts.running).toBe(0)
+    await grant.settle(0)
+    await expectTranscript(page, 'Hi / output-available output-error / Done')
+    expect(JSON.stringify(await history.read())).toContain('receipt')
+    expect(refund).toHaveBeenCalledOnce()
+  })
+
+  test('runs the handler once if it answers without the SDK and has never run the tool', async () => {
+    const skipsSdk = vi.fn(() => false)
+    const { page, approve, debit } = await ask([REFUND], { skipsSdk })
+    skipsSdk.mockReturnValue(true)
+    await approve()
+    await expectTranscript(page, 'Hi / output-error Done')
+    expect(debit).toHaveBeenCalledOnce()
   })
 
   test('repeats no step when its dead letter is resumed', async () => {

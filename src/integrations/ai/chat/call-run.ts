@@ -43,8 +43,9 @@ export class CallRun {
       },
     })
     const answer = message ?? continued
-    // A retry can answer without the SDK. It must not replace the result that an earlier attempt has published.
-    if (decided?.needsAnswer && !decided.hasStarted && ctx.attempt > 1) decided.refuse()
+    // A later run can answer without the SDK. It must not replace the result that an earlier run has published.
+    if (decided?.needsAnswer && !decided.hasStarted && (await this.#mayHaveEarlierResult(answer, recorder)))
+      decided.refuse()
     // SDK 7 streams no result for a tool that it does not have.
     if (decided?.isRefused && this.hasEarlierResult === undefined) await this.#backUp(answer, recorder)
     // An earlier attempt may have run a tool that this attempt lacks.
@@ -59,12 +60,19 @@ export class CallRun {
     return this.decided?.asksModel ?? true
   }
 
+  /** A wait or a shutdown uses no attempt. Only the result's idempotency key then shows whether the tool has run. */
+  async #mayHaveEarlierResult(answer: UiMessage, recorder: AnswerRecorder): Promise<boolean> {
+    if (this.ctx.attempt > 1) return true
+    if (this.hasEarlierResult === undefined) await this.#backUp(answer, recorder, false)
+    return this.hasEarlierResult === true
+  }
+
   /** The first backup of a decision publishes the call's result, and turns the rest of the job into a follow-up. */
-  async #backUp(answer: UiMessage, recorder: AnswerRecorder): Promise<void> {
+  async #backUp(answer: UiMessage, recorder: AnswerRecorder, opensTurn: boolean = this.#asksModel): Promise<void> {
     const { ctx, followUp } = this
     const change = { backupOf: ctx.jobId, ...this.#toChange(answer, false) }
     if (this.decided === undefined || this.hasEarlierResult !== undefined) return await sendBackup(ctx, answer, change)
-    const opens = this.#asksModel && { followUp, from: versionOf(ctx.state), at: ctx.sentAt }
+    const opens = opensTurn && { followUp, from: versionOf(ctx.state), at: ctx.sentAt }
     const write = { ...change, turn: `${ctx.jobId} result`, append: [], ...(opens && { opens }) }
     this.hasEarlierResult = (await recorder.run.startOwnCall(() => enqueue(ctx, 'write', write))).deduplicated
     if (opens) await recorder.show(versionOf(applyWriteJob(ctx.state, write)), this.#messageId)
