@@ -16,7 +16,7 @@ local owner_ages = require('maintenance/owner_ages')
 local function keeps_set_age(stored, owner)
   return owner.is_cancelled_set ~= Flag.ON
     and (tonumber(stored.cancelled_ms) or math.huge) > tonumber(owner.cancelled_ms)
-    and math.abs(owner.expiry - stored.expiry) < tonumber(active_ms)
+    and math.max(owner.expiry - stored.expiry, stored.expiry - owner.expiry) < tonumber(active_ms)
 end
 
 local key = redis.call('HEXISTS', Key.meta, Meta.IS_TOPIC) == 1 and Key.topic_meta or Key.meta
