@@ -19,6 +19,7 @@ import {
   stored,
 } from '../../support/protocol.ts'
 import type { Harness, SuiteContext } from '../../support/suites/harness.ts'
+import { traitsOf } from '../../support/suites/store-traits.ts'
 
 const task = defineJob<number, number>('task')
 
@@ -164,8 +165,7 @@ export function jobClaimSuite({ harness, capabilities, column }: SuiteContext): 
         const two = await claimResultOf(raw, { queues: [queue], limit: 9, bytes: 350_000 })
         const one = await claimResultOf(raw, { queues: [queue], limit: 1, bytes: 1 })
         const rest = await claimResultOf(raw, { queues: [queue], limit: 9 })
-        // Redis, and SQLite in a queue without limits, check the byte limit only every four jobs.
-        const count = column === 'redis' || (column === 'sqlite' && queue === 'plain') ? 4 : 2
+        const count = traitsOf(column).checksBytesInGroups(queue !== 'plain') ? 4 : 2
         expect([queue, two.jobs.length, two.more]).toEqual([queue, count, true])
         expect(one.jobs).toHaveLength(1)
         expect(two.jobs.length + 1 + rest.jobs.length).toBe(9)

@@ -8,6 +8,7 @@ import { claimUpTo, completeAll } from '../../support/keys.ts'
 import { valueIn } from '../../support/observe/exposition.ts'
 import { claim, claimOne, complete, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
+import { traitsOf } from '../../support/suites/store-traits.ts'
 
 const HOUR = 3_600_000
 
@@ -143,8 +144,7 @@ export function demandSuite({ harness, capabilities, column }: SuiteContext): vo
     await fill(1, { queue: 'next', after: [parent.id] })
     expect(await demand('next')).toBe(0)
     await sendAck(raw, complete(await claimOne(raw)))
-    // The SQL stores release the child with the ack.
-    const isReleased = column === 'sqlite' || column === 'postgres'
+    const isReleased = traitsOf(column).releasesChildWithAck
     expect([await demand(), await demand('next')]).toEqual(isReleased ? [0, 1] : [1, 0])
   })
 

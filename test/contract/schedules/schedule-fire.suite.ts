@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { announce, heartbeatOf } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
+import { traitsOf } from '../../support/suites/store-traits.ts'
 import { addDue, changeSchedules, fireAll, jobOf } from '../../support/ticks.ts'
 
 const SECOND = 1_000
@@ -73,8 +74,7 @@ export function scheduleFireSuite({ harness, column }: SuiteContext): void {
     const tick = { id: 'b', from: null, to: recordOf('r1'), jobs }
     const statesOf = async () => (await raw.call('job.states', { ids: jobs.map(({ id }) => id) })).states
     const first = { id: 'a', from: null, to: recordOf('r1'), jobs: [jobOf('a', 1, { queue: 'mail' })] }
-    // Redis cannot change a schedule and a queue atomically, so it accepts the tick and enqueues its jobs later.
-    const defersJobs = column === 'redis'
+    const defersJobs = traitsOf(column).defersTickJobs
     expect(await changeSchedules(raw, first, tick)).toEqual(['applied', defersJobs ? 'applied' : 'refused'])
     expect(await countOf(raw)).toBe(defersJobs ? 2 : 1)
     await harness().advance(60 * SECOND)

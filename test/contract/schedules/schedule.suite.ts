@@ -10,6 +10,7 @@ import type {
 } from '#dist/src/backends/protocol/index.js'
 import { announce, claimOne, complete, definition, heartbeatOf, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
+import { traitsOf } from '../../support/suites/store-traits.ts'
 
 const HOUR = 3_600_000
 /** A body that is not valid UTF-8. The store must treat it as opaque bytes. */
@@ -113,8 +114,7 @@ export function scheduleSuite({ harness, column }: SuiteContext): void {
       const fired = { id: 'a', from: 'r1', to: recordOf('r2', null), jobs: [definition()] }
       const [outcome] = await change(raw, fired)
       const revision = (await list(raw)).schedules[0]?.revision
-      // Redis cannot change a schedule and a queue atomically, so it accepts the tick and enqueues its jobs later.
-      const defersJobs = column === 'redis'
+      const defersJobs = traitsOf(column).defersTickJobs
       expect([outcome, revision, await jobsIn(raw)]).toEqual(defersJobs ? ['applied', 'r2', 1] : ['refused', 'r1', 1])
       await harness().advance(HOUR)
       if (!defersJobs) expect(await change(raw, fired)).toEqual(['applied'])

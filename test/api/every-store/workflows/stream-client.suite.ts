@@ -5,6 +5,7 @@ import { z } from 'zod'
 import { codeOf, rejection } from '../../../support/event.ts'
 import { losingReplies } from '../../../support/faulty-backend.ts'
 import { isSharedByProcesses, type SuiteContext } from '../../../support/suites/harness.ts'
+import { traitsOf } from '../../../support/suites/store-traits.ts'
 import { recordWarnings } from '../../../support/warnings.ts'
 
 interface Orders {
@@ -267,7 +268,7 @@ export function streamClientSuite(context: SuiteContext): void {
     const seen: number[] = []
     await transact(async (transaction) => {
       const { offset } = await hf.publishTx(transaction, 'orders', 'created', { id: 2 })
-      expect(offset).toBe(context.column === 'postgres' ? null : 2)
+      expect(offset).toBe(traitsOf(context.column).defersOffsets ? null : 2)
       // If the open transaction does not block the stream, other clients can publish meanwhile.
       if (offset === null) await orders.publish('created', { id: 3 })
       seen.push(...idsOf(await orders.read()))
