@@ -10,14 +10,27 @@
 
 -- name: retention_owner_set
 -- Stores a record for `keep_ms`. An equal record that is younger than `refresh_ms` is neither written nor locked, so
--- that the workers of a large fleet do not wait for each other.
---! args: keep_ms bigint, refresh_ms bigint, active_ms bigint
+-- that the workers of a large fleet do not wait for each other. With `prunes`, it also deletes the expired records.
+--! args: keep_ms bigint, refresh_ms bigint, active_ms bigint, prunes integer
 --! rows: queue text, type text, cancelled_ms bigint, is_cancelled_set integer, dead_ms bigint
-WITH clock AS MATERIALIZED (SELECT @now_ms AS now)
+WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
+input AS MATERIALIZED (SELECT * FROM unnest(:rows) AS row (queue, type, cancelled_ms, is_cancelled_set, dead_ms)),
+-- Leaves out the records of the input, because one statement cannot both delete and update a row.
+deleted AS (
+  DELETE FROM holdfast.retention_owner
+  WHERE :prunes = 1 AND ctid = ANY (ARRAY(
+    SELECT ctid
+    FROM holdfast.retention_owner
+    WHERE namespace_id = :ns
+      AND expires_at <= (SELECT now FROM clock)
+      AND (queue, type) NOT IN (SELECT queue, type FROM input)
+    FOR UPDATE SKIP LOCKED
+  ))
+)
 INSERT INTO holdfast.retention_owner AS owner
   (namespace_id, queue, type, cancelled_ms, is_cancelled_set, dead_ms, expires_at)
 SELECT :ns, queue, type, cancelled_ms, is_cancelled_set = 1, dead_ms, clock.now + :keep_ms
-FROM clock, unnest(:rows) AS input (queue, type, cancelled_ms, is_cancelled_set, dead_ms)
+FROM clock, input
 WHERE (
   SELECT (stored.cancelled_ms, stored.is_cancelled_set::integer, stored.dead_ms)
       IS NOT DISTINCT FROM (input.cancelled_ms, input.is_cancelled_set, input.dead_ms)
@@ -32,16 +45,6 @@ ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
   is_cancelled_set = CASE WHEN @keeps_set_age THEN owner.is_cancelled_set ELSE excluded.is_cancelled_set END,
   dead_ms = excluded.dead_ms,
   expires_at = CASE WHEN @keeps_set_age THEN owner.expires_at ELSE excluded.expires_at END
-
--- name: retention_owner_prune
--- Deletes the expired records.
-DELETE FROM holdfast.retention_owner
-WHERE ctid = ANY (ARRAY(
-  SELECT ctid
-  FROM holdfast.retention_owner
-  WHERE namespace_id = :ns AND expires_at <= (SELECT @now_ms)
-  FOR UPDATE SKIP LOCKED
-))
 
 -- name: retention_owner_find
 -- Returns the record for an unfinished job's queue and type, or else that for the queue's other types.

@@ -31,8 +31,11 @@ export const storedAges = (row: AgeColumns): OwnerAges => ({
 
 export function* recordOwners({ owners }: Request<'retention.record'>): Plan<Reply<'retention.record'>> {
   const periods = { keep_ms: OWNER_RETENTION_MS, refresh_ms: OWNER_REFRESH_MS, active_ms: OWNER_ACTIVE_MS }
-  const rows = owners.map(({ queue, type, ...ages }) => ({ queue, type, ...ageColumns(ages), ...periods }))
-  if ((yield* change('retention_owner_set', rows)) > 0) yield* change('retention_owner_prune', [{}])
+  const rows = owners.map(({ queue, type, ...ages }, index) => ({
+    ...{ queue, type, ...ageColumns(ages), ...periods },
+    prunes: Number(index === 0),
+  }))
+  yield* change('retention_owner_set', rows)
   return {}
 }
 

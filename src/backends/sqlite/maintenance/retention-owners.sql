@@ -9,7 +9,12 @@
 )
 
 -- name: retention_owner_set
--- Stores a record for `keep_ms`. An equal record that is younger than `refresh_ms` is not written.
+-- Stores a record for `keep_ms`. An equal record that is younger than `refresh_ms` is not written. With `prunes`, it
+-- also deletes the expired records.
+--! when: prunes
+DELETE FROM holdfast_retention_owner
+WHERE namespace_id = :ns AND expires_at <= :now;
+
 INSERT INTO holdfast_retention_owner AS owner
   (namespace_id, queue, type, cancelled_ms, is_cancelled_set, dead_ms, expires_at)
 VALUES (:ns, :queue, :type, :cancelled_ms, :is_cancelled_set, :dead_ms, :now + :keep_ms)
@@ -20,11 +25,6 @@ ON CONFLICT (namespace_id, queue, type) DO UPDATE SET
   expires_at = CASE WHEN @keeps_set_age THEN owner.expires_at ELSE excluded.expires_at END
 WHERE (cancelled_ms, is_cancelled_set, dead_ms) IS NOT (:cancelled_ms, :is_cancelled_set, :dead_ms)
   OR abs(excluded.expires_at - expires_at) >= :refresh_ms
-
--- name: retention_owner_prune
--- Deletes the expired records.
-DELETE FROM holdfast_retention_owner
-WHERE namespace_id = :ns AND expires_at <= :now
 
 -- name: retention_owner_find
 -- Returns the record for an unfinished job's queue and type, or else that for the queue's other types.
