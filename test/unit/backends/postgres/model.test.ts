@@ -8,7 +8,7 @@ import { ServerClock } from '../../../support/clock/server-clock.ts'
 import { fc } from '../../../support/fast-check.ts'
 import { openBackend } from '../../../support/postgres/support.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
-import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { ALL_STATES, MODEL_TIMEOUT_MS, modelRun, play, RUN_OPTIONS } from '../model/store/store-commands.ts'
 import { excuseSameTime, Pair } from '../model/store/store-pair.ts'
 
 // Guarantees: O4, R7.
@@ -61,7 +61,7 @@ afterAll(async () => {
 })
 
 test(
-  `returns the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `returns the same replies as the memory store, seed ${RUN_OPTIONS.seed}`,
   async () => {
     const states = new Set<string>()
     await fc.assert(
@@ -82,7 +82,7 @@ test(
         )
         await play(run, pair, states)
       }),
-      { ...MODEL_OPTIONS, endOnFailure: process.env.HOLDFAST_SHRINK === undefined },
+      { ...RUN_OPTIONS, endOnFailure: process.env.HOLDFAST_SHRINK === undefined },
     )
     expect([...states].sort()).toEqual(ALL_STATES)
   },

@@ -9,7 +9,7 @@ import { fc } from '../../../support/fast-check.ts'
 import { Dumper } from '../../../support/redis/dump.ts'
 import { recount } from '../../../support/redis/recount/recount.ts'
 import { RedisServer } from '../../../support/servers/redis-server.ts'
-import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { ALL_STATES, MODEL_TIMEOUT_MS, modelRun, play, RUN_OPTIONS } from '../model/store/store-commands.ts'
 import { Pair } from '../model/store/store-pair.ts'
 import { openSubject } from './model-subject.ts'
 
@@ -45,7 +45,7 @@ async function empty(pair: Pair): Promise<void> {
 }
 
 test(
-  `gives the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `gives the same replies as the memory store, seed ${RUN_OPTIONS.seed}`,
   async () => {
     const states = new Set<string>()
     await fc.assert(
@@ -64,7 +64,7 @@ test(
         }
       }),
       // Shrinking is off by default. It takes hundreds of reruns, and a failure already prints all of its calls.
-      { ...MODEL_OPTIONS, endOnFailure: process.env.HOLDFAST_SHRINK === undefined },
+      { ...RUN_OPTIONS, endOnFailure: process.env.HOLDFAST_SHRINK === undefined },
     )
     expect([...states].sort()).toEqual(ALL_STATES)
   },

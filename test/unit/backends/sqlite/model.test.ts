@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { fc } from '../../../support/fast-check.ts'
 import { ManualClock, openStore } from '../../../support/sqlite/support.ts'
-import { ALL_STATES, MODEL_OPTIONS, MODEL_TIMEOUT_MS, modelRun, play } from '../model/store/store-commands.ts'
+import { ALL_STATES, MODEL_TIMEOUT_MS, modelRun, play, RUN_OPTIONS } from '../model/store/store-commands.ts'
 import { excuseSameTime, Pair, type Subject } from '../model/store/store-pair.ts'
 import { integrityOf } from './integrity.ts'
 
@@ -25,7 +25,7 @@ function checkTables(store: SqliteStore): void {
 }
 
 test(
-  `gives the same replies as the memory store, seed ${MODEL_OPTIONS.seed}`,
+  `gives the same replies as the memory store, seed ${RUN_OPTIONS.seed}`,
   async () => {
     const states = new Set<string>()
     await fc.assert(
@@ -45,7 +45,7 @@ test(
         checkTables(store)
         store.close()
       }),
-      MODEL_OPTIONS,
+      RUN_OPTIONS,
     )
     expect([...states].sort()).toEqual(ALL_STATES)
   },

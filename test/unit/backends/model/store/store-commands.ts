@@ -3,6 +3,7 @@
 import type { Ack, Claim, JobUpdate, ReapDecision } from '#dist/src/backends/protocol/index.js'
 import { JOB_STATES, type JobDefinition } from '#dist/src/core/job.js'
 import { fc } from '../../../../support/fast-check.ts'
+import * as protocol from '../../../../support/protocol.ts'
 import { heartbeatOf } from '../../../../support/protocol.ts'
 import { seed } from '../../../../support/seeds.ts'
 import { TEST_TIMEOUT_MS } from '../../../../support/wait.ts'
@@ -456,23 +457,46 @@ export const modelRun: fc.Arbitrary<ModelRun> = fc
   // The pair logs each call on failure. Printing the source of the commands would add nothing.
   .map((run) => ({ ...run, [fc.toStringMethod]: () => `${run.commands.length} commands` }))
 
-/** Runs the commands, compares both stores, and adds the resulting job states to `seen`. */
+async function statesIn(pair: Pair): Promise<readonly string[]> {
+  const { queues } = await pair.send('queue.stats', { queues: null })
+  return JOB_STATES.filter((state) => queues.some(({ counts }) => counts[state] > 0))
+}
+
+/** Runs the commands, compares both stores, and adds the job states that it has compared to `seen`. */
 export async function play({ commands }: ModelRun, pair: Pair, seen: Set<string>): Promise<void> {
-  for (const run of commands) await run(pair)
-  await renewReplacedLeases(pair)
-  await pair.compareAll()
-  for (const { counts } of (await pair.send('queue.stats', { queues: null })).queues)
-    for (const [state, count] of Object.entries(counts)) if (count > 0) seen.add(state)
+  const compare = async (): Promise<void> => {
+    await renewReplacedLeases(pair)
+    await pair.compareAll()
+    for (const state of await statesIn(pair)) seen.add(state)
+  }
+  for (const run of commands) {
+    await run(pair)
+    // A brief state rarely lasts until the end of a run.
+    if (seen.size < JOB_STATES.length && (await statesIn(pair)).some((state) => !seen.has(state))) await compare()
+  }
+  await compare()
 }
 
 /** The states that the runs must reach. Without this check, trivial runs would always agree. */
 export const ALL_STATES = JOB_STATES.toSorted()
+
+/** A random ack rarely retries a job that it still leases, so a sample of the runs could miss that state. */
+const retryOneJob: Command = async (pair) => {
+  const store = { call: (type, request) => pair.send(type, request) } as Parameters<typeof protocol.put>[0]
+  pair.ids.push((await protocol.put(store, { id: 'a/0', queue: 'a' })).id)
+  await protocol.sendAck(store, protocol.retryIn(await protocol.claimOne(store, { queues: ['a'] }), 50))
+}
 
 export const MODEL_OPTIONS = {
   numRuns: Number(process.env.HOLDFAST_MODEL_RUNS ?? 100),
   seed,
   // A mutant only needs to be detected. Shrinking would take a minute.
   endOnFailure: process.env.HOLDFAST_DIST !== undefined,
+}
+
+export const RUN_OPTIONS = {
+  ...MODEL_OPTIONS,
+  examples: [[{ commands: [retryOneJob], isForgetful: false }]] as [ModelRun][],
 }
 
 /** A run takes about 0.4 s on PostgreSQL, and several times as long next to the chaos tests. */
