@@ -45,6 +45,7 @@ import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
 import { renewLeases } from './jobs/lease/renew.ts'
 import { lockHolders } from './jobs/lock-holders.ts'
 import { runUpdates } from './jobs/update.ts'
+import { indexKeys } from './limits/keys/index-keys.ts'
 import { archiveKeyStatus, replayIndexStatus } from './maintenance/archive-key.ts'
 import { missingRights, partitionPublications } from './maintenance/health-checks.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
@@ -120,6 +121,7 @@ export class PostgresBackend implements Backend {
     const plans = plansOf({
       ackAndClaim: (request) => scanPositions.run(ackAndClaim, request),
       fence,
+      indexKeys,
       publish: publishing(clock),
       clock,
     })

@@ -67,12 +67,6 @@ job.lease_epoch = 0
 -- fragment: is_topic_job
 job.partition_queue IS NOT NULL
 
--- fragment: unpark_job
--- The assignments that return a job to the index of ready jobs. A topic job stays parked and keeps its `own_key`.
-parked = @is_topic_job,
-own_key = CASE WHEN @is_topic_job THEN job.own_key END,
-concurrency_key = @key_without_label
-
 -- fragment: key_without_label
 -- The value of `concurrency_key` once the job is unparked: a label gives way to the job's own key.
 CASE WHEN concurrency_key < E'\x02' THEN own_key ELSE concurrency_key END

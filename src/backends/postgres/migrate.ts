@@ -305,6 +305,8 @@ export function grantsFor(schema: string, role: string, routines = readSchemaFil
     `GRANT ${rights} ON ALL TABLES IN SCHEMA ${quotedSchema} TO ${quotedRole};`,
     `REVOKE INSERT, UPDATE, DELETE ON ${quotedSchema}.migration FROM ${quotedRole};`,
     `ALTER DEFAULT PRIVILEGES IN SCHEMA ${quotedSchema} GRANT ${rights} ON TABLES TO ${quotedRole};`,
-    ...calledFunctions(routines).map((name) => `GRANT EXECUTE ON FUNCTION ${quotedSchema}.${name} TO ${quotedRole};`),
+    ...calledFunctions(routines, schema).map(
+      (name) => `GRANT EXECUTE ON FUNCTION ${quotedSchema}.${name} TO ${quotedRole};`,
+    ),
   ].join('\n')
 }

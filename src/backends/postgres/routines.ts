@@ -4,6 +4,7 @@
  *
  * A function's body is quoted with `$body$`. The next line may be a GRANT or REVOKE with its initial privileges.
  */
+import { inSchema } from './statement.ts'
 
 const FUNCTION =
   /^(CREATE OR REPLACE FUNCTION holdfast\.(\w+)\(([^)]*)\)[\s\S]*?^\$body\$;)(?:\r?\n((?:GRANT|REVOKE) .*))?/gm
@@ -39,8 +40,8 @@ $install$;`
  * Returns the signatures of the functions that workers and producers call. A function that is revoked from PUBLIC is left
  * out. Some of those run as the owner, and a role that may execute them could attach them as triggers to its own table.
  */
-export function calledFunctions(routines: string): readonly string[] {
+export function calledFunctions(routines: string, schema: string): readonly string[] {
   return [...routines.matchAll(FUNCTION)].flatMap(([, , name = '', parameters = '', privileges = '']) =>
-    privileges.startsWith('REVOKE') ? [] : [signatureOf(name, parameters)],
+    privileges.startsWith('REVOKE') ? [] : [inSchema(signatureOf(name, parameters), schema)],
   )
 }

@@ -6,6 +6,7 @@
  * - `--! rows: name type, …` declares the columns of a batch. Each is sent as an array and unnested.
  *   `name value_json, name_bytes value_bytes` sends the payload `name` as JSON or as bytes, and the other column as NULL.
  * - `--! arrays` returns rows as arrays instead of objects.
+ * - `--! writes` marks a statement that locks and writes rows only inside a function.
  * - `--! lock_timeout: name` names an array that is read once, before any row is locked (see `withLockTimeout`).
  * - `:name` is a declared parameter, cast to its type. `:rows` is the list of all batch columns, and `:ns` is the
  *   namespace. They are sent by position: the namespace is `$1`, followed by the scalars and then the batch columns.
@@ -76,8 +77,7 @@ function withPositionalParameters(text: string, args: readonly Column[], rows: r
 const CLAIMING: ReadonlySet<StatementName> = new Set([
   'partition_head_claim',
   'job_claim',
-  'job_claim_selected',
-  'job_claim_shared',
+  'job_claim_limited',
   'job_ack_and_claim',
 ])
 
@@ -90,16 +90,17 @@ function parseStatement(name: StatementName, schema: string): Statement {
   if (file === undefined) throw new Error(`${name} is not a PostgreSQL statement`)
   const args = columnsOf(file, 'args')
   const rows = columnsOf(file, 'rows')
+  const callsWriter = /^--! writes$/m.test(file)
   return {
     name,
     text: inSchema(withPositionalParameters(`${file}\n`.replace(HEADER, '').trim(), args, rows), schema),
     args,
     rows,
     mode: /^--! arrays$/m.test(file) ? 'array' : 'object',
-    isLocking: LOCKING.test(file),
+    isLocking: callsWriter || LOCKING.test(file),
     timeoutCarrier: headerValues(file, 'lock_timeout')[0]?.trim(),
     isClaiming: CLAIMING.has(name),
-    isWriting: /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
+    isWriting: callsWriter || /\b(?:INSERT INTO|UPDATE|DELETE FROM) holdfast\./.test(file),
   }
 }
 

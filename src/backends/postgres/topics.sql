@@ -160,7 +160,7 @@ WHERE topic.namespace_id = :ns AND topic.queue = input.queue
 
 -- name: partition_head_claim (PostgreSQL only)
 -- Claims the heads of the given partitions, up to `limit` jobs and `bytes` of payload. If the topic has limits or is
--- being repartitioned, it claims nothing and reports `isBlocked`, and `heads.ts` claims under a lock instead.
+-- being repartitioned, it claims nothing and reports `isBlocked`, and `job_claim_limited` runs instead.
 -- `nonce` identifies the claim, which numbers its jobs starting at `ordinal`.
 --! arrays
 --! args: queue text, partitions integer[], limit bigint, worker_id text, nonce text, lease_ms bigint, ordinal bigint
@@ -220,7 +220,8 @@ claimed AS (
   RETURNING job.*, input.i - 1 + :ordinal AS ordinal
 )
 -- Returns one row per job in `claimed`, and one summary row. jobs/claim/claim.sql defines their columns.
---@include claimed_jobs
+SELECT 1 AS kind, claimed.ordinal AS i, @claim_columns(payload::text, run_at, clock.now), payload_bytes
+FROM clock, claimed
 UNION ALL
 SELECT 2 AS kind, NULL AS i, NULL AS seq, json_build_object(
   'isBlocked', EXISTS (SELECT FROM topic WHERE needs_lock) AND NOT EXISTS (SELECT FROM policy WHERE paused),
@@ -229,8 +230,6 @@ SELECT 2 AS kind, NULL AS i, NULL AS seq, json_build_object(
 
 -- name: partition_head_list
 -- Returns the head of each partition queue: the job that has already started, or else the first by position.
--- With `skips_locked`, a queued head that another session has locked has the state `locked`.
---! args: skips_locked integer
 --! rows: queue text, partition_queue integer
 SELECT head.*, @now_ms AS now
 FROM unnest(:rows) AS input (queue, partition_queue)
@@ -238,8 +237,7 @@ CROSS JOIN LATERAL (
   SELECT
     job.partition_queue, job.seq, job.id, job.type, job.own_key AS key, job.priority, job.run_at,
     @payload_size AS bytes,
-    CASE WHEN :skips_locked = 0 OR job.state <> 'queued' OR @is_unlocked(job) THEN job.state ELSE 'locked' END AS state,
-    job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
+    job.state, job.token, job.created_at, job.updated_at, job.worker_id, job.lease_epoch
   FROM holdfast.job AS job
   WHERE job.namespace_id = :ns AND job.queue = input.queue AND job.partition_queue = input.partition_queue
   ORDER BY @head_first

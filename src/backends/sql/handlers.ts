@@ -23,7 +23,7 @@ import { readDemand } from './limits/demand.ts'
 import { changeKeys } from './limits/keys/key-change.ts'
 import { listKeys } from './limits/keys/key-list.ts'
 import { changeNamedLimit, listNamedLimits } from './limits/named-limits.ts'
-import { policy } from './limits/policy.ts'
+import { type PolicyDialect, policy } from './limits/policy.ts'
 import { restrictions } from './limits/usage.ts'
 import { liveOutput } from './live-output/chunks.ts'
 import { markClock, repairTimes } from './maintenance/clock.ts'
@@ -46,7 +46,7 @@ export type PlannedType = Exclude<MessageType, 'store.health'>
 export type Planned = { readonly [T in PlannedType]: (request: Request<T>) => Plan<Reply<T>> }
 
 /** The operations that each dialect implements itself. */
-export interface Dialect {
+export interface Dialect extends PolicyDialect {
   ackAndClaim(request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>>
   publish(request: Request<'stream.publish'>): Plan<Reply<'stream.publish'>>
   /**
@@ -57,7 +57,8 @@ export interface Dialect {
   readonly clock: Pick<Clock, 'monotonic'>
 }
 
-export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planned {
+export function plansOf(dialect: Dialect): Planned {
+  const { ackAndClaim, publish, fence, clock } = dialect
   const trim = createTrim()
   return {
     'job.enqueue': (request) => enqueue(request),
@@ -93,7 +94,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'effects.deliver': deliverEffects,
     'entity.kinds': listEntityKinds,
     'queue.stats': stats,
-    'queue.policy': (request) => policy(request, fence),
+    'queue.policy': (request) => policy(request, dialect),
     'key.change': (request) => changeKeys(request, fence),
     'key.list': listKeys,
     'limit.change': changeNamedLimit,
@@ -104,7 +105,7 @@ export function plansOf({ ackAndClaim, publish, fence, clock }: Dialect): Planne
     'queue.front': readFront,
     'queue.skipped': skippedTypes,
     'queue.purge': purge,
-    'store.maintain': (request) => maintain(request, trim, fence),
+    'store.maintain': (request) => maintain(request, trim, dialect),
     'retention.record': recordOwners,
     'value.scan': scanValues,
     'value.swap': swapValue,

@@ -11,6 +11,7 @@ import { change, type Plan, read } from '../sql/plan.ts'
 import { Connection, type ConnectionOptions, type Environment, logBytes } from './connection/connection.ts'
 import { storeError } from './connection/errors.ts'
 import { ackAndClaimAt } from './jobs/claim/claim.ts'
+import { indexKeys } from './limits/key-index.ts'
 import { fileCondition } from './maintenance/file-condition.ts'
 import { pendingMigrations } from './migrate.ts'
 import { publish } from './streams/publish.ts'
@@ -31,6 +32,7 @@ export class SqliteStore {
     ackAndClaim: ackAndClaimAt(() => this.now),
     publish,
     fence: null,
+    indexKeys,
     clock: { monotonic: () => this.clock.monotonic() },
   })
 

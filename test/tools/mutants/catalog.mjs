@@ -788,8 +788,8 @@ export const MUTANTS = [
 
   // Topics
   {
-    guard: 'sql-new-partition-waits-for-old-jobs',
-    change: 'true',
+    guard: 'postgres-late-job-waits-for-new-partition',
+    change: 'drop',
     file: 'test/unit/backends/postgres/topic.test.ts',
     test: 'a job committed late from before a repartition does not overlap another (drained: false)',
   },

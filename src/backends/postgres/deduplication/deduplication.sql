@@ -219,7 +219,10 @@ SET
     ELSE 'queued'
   END,
   updated_at = input.now,
-  @unpark_job
+  -- Returns the job to the index of ready jobs. A topic job stays parked and keeps its `own_key`.
+  parked = @is_topic_job,
+  own_key = CASE WHEN @is_topic_job THEN job.own_key END,
+  concurrency_key = @key_without_label
 -- The payload is either JSON or bytes. `OFFSET 0` keeps the planner from evaluating both casts, one of which can fail.
 FROM (
   SELECT :seq AS seq, :payload AS payload, coalesce(:run_at, now + :delay_ms) AS run_at, now

@@ -117,15 +117,6 @@ WHERE namespace_id = :ns AND queue = ANY (:queue)
 -- Waits for claims in flight and blocks new ones until commit, so that every later claim sees the new policy.
 LOCK TABLE holdfast.queue_policy IN EXCLUSIVE MODE
 
--- name: queue_mark_limited
--- Flags queues so that claims check their parked jobs. The row lock keeps the flag set until the jobs have been parked.
---! rows: queue text
-INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited)
-SELECT :ns, queue, false AS paused, true AS limited
-FROM unnest(:rows) AS input (queue)
-ORDER BY queue
-ON CONFLICT (namespace_id, queue) DO UPDATE SET limited = true
-
 -- name: throttle_add
 -- Adds to the count of how often a limit (`reason`) has throttled a queue.
 --! rows: queue text, reason text, count bigint

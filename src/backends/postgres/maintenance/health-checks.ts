@@ -42,7 +42,7 @@ ORDER BY missing`
  * Returns a list such as `UPDATE on job, EXECUTE on step_take`, or an empty string if nothing is missing.
  */
 export async function missingRights(db: Database, schema: string, routines: string): Promise<string> {
-  const signatures = calledFunctions(routines).join(';')
+  const signatures = calledFunctions(routines, schema).join(';')
   const results = await Promise.all([
     db.query({ name: 'table_rights', text: MISSING_ON_TABLES, isOnce: true }, [schema]),
     db.query({ name: 'function_rights', text: MISSING_ON_FUNCTIONS, isOnce: true }, [schema, signatures]),

@@ -44,8 +44,9 @@ export class ClaimProgress {
   /** Returns the optional lists of the result that are not empty. */
   queueReports(): Pick<ClaimResult, 'throttled' | 'limited' | 'dueBacklogs'> {
     const { claim, throttled, limited, dueBacklogs } = this
+    const positionOf = ({ queue }: Throttle): number => claim.queues.indexOf(queue)
     return {
-      ...(throttled.length > 0 && { throttled }),
+      ...(throttled.length > 0 && { throttled: throttled.toSorted((a, b) => positionOf(a) - positionOf(b)) }),
       ...(limited.size > 0 && { limited: claim.queues.filter((queue) => limited.has(queue)) }),
       ...(dueBacklogs.size > 0 && { dueBacklogs: [...dueBacklogs] }),
     }

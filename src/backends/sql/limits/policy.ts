@@ -3,7 +3,7 @@
  * is deleted when it is no longer needed, because claims and enqueues are faster without it.
  *
  * A *parked* job is ready to run, but is kept outside the index of ready jobs. Only the slower *limited claim*
- * (`limited-claim.ts`) finds parked jobs and applies limits.
+ * finds parked jobs and applies limits.
  *
  * A `Plan` is a generator that yields SQL statements by name, so that both SQL backends can run it. Read `yield*` as
  * `await`. Rows have 0 and 1 for booleans.
@@ -15,7 +15,7 @@ import { pauseAfter } from '../../shared/key-flow.ts'
 import { applyLimitChange, bucketUnder, FULL_BUCKET, isLimited, limitsClaims } from '../../shared/limits.ts'
 import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
 import { skipLocked } from '../skip-locked.ts'
-import { indexBacklog, type KeyIndex, keysAfter, readKeyStatus } from './keys/key-index.ts'
+import { type IndexKeys, KEYS_PER_BATCH, readKeyStatus } from './keys/key-status.ts'
 import {
   type EnqueueRateRow,
   enqueueRateRow,
@@ -23,7 +23,6 @@ import {
   type QueueRow,
   queueRow,
   storedBucket,
-  storedEnqueueRate,
   storedLimits,
   storedPause,
 } from './policy-row.ts'
@@ -35,25 +34,34 @@ import { readUsage } from './usage.ts'
  */
 export type Fence = (() => Plan<unknown>) | null
 
+/** What each dialect contributes to policy changes and to the maintenance of keys. */
+export interface PolicyDialect {
+  readonly fence: Fence
+  readonly indexKeys: IndexKeys
+}
+
 /** Applies the changes in one transaction. Returns all policies, and the usage of the queues listed in `usage`. */
-export function* policy({ changes, usage = [] }: Request<'queue.policy'>, fence: Fence): Plan<Reply<'queue.policy'>> {
+export function* policy(
+  { changes, usage = [] }: Request<'queue.policy'>,
+  { fence, indexKeys }: PolicyDialect,
+): Plan<Reply<'queue.policy'>> {
   if (changes.length > 0) {
     yield* atomically(function* () {
       if (fence !== null) yield* fence()
       for (const policyChange of changes) yield* changeQueue(policyChange)
     })
   }
-  const isIndexing = yield* indexFairQueues(changes)
+  const isIndexing = yield* indexFairQueues(changes, indexKeys)
   const reply = yield* readPolicies(usage)
   return isIndexing ? { ...reply, isIndexing } : reply
 }
 
 /** Indexes a batch of each fair queue's existing jobs by key. Returns true if the client must repeat the request. */
-function* indexFairQueues(changes: readonly PolicyChange[]): Plan<boolean> {
+function* indexFairQueues(changes: readonly PolicyChange[], indexKeys: IndexKeys): Plan<boolean> {
   let isIndexing = false
   for (const { queue } of changes.filter(({ fair }) => fair === true)) {
-    const hasMore = yield* atomically(() => indexBacklog(queue))
-    isIndexing ||= hasMore
+    const hasMore = yield* indexKeys({ queue, keysMax: 2 * KEYS_PER_BATCH, expiredMax: null })
+    isIndexing ||= hasMore === true
   }
   return isIndexing
 }
@@ -144,28 +152,6 @@ export function* endPauses(rows: readonly QueueRow[]): Plan<void> {
   const expired = rows.filter(({ paused, pause_until }) => paused === 0 && pause_until !== null)
   const items = expired.map(({ queue }) => queue)
   yield* skipLocked({ task: 'resume', items, keyOf: String, plan: (queues) => change('queue_resume', byQueue(queues)) })
-}
-
-/** Returns a queue to the fastest claim that its policy allows, once it has no parked jobs and no per-key state. */
-export function* dropUnusedState(index: KeyIndex): Plan<void> {
-  const { queue, limits } = index.table
-  if (limits.fair === true || limits.ratePerKey !== undefined) return
-  if (yield* hasKeyState(queue)) return
-  index.set({ by_key: 0, is_rescanning: 0 })
-  if (index.row.paused === 1 || limitsClaims(limits)) return yield* index.save()
-  yield* change('queue_drop', [{ queue }])
-  if (!(yield* hasEnqueueRate(queue))) yield* change('throttle_drop', [{ queue }])
-}
-
-/** Returns true if a concurrency key has stored state, or a hint that an enqueue has parked jobs under it. */
-function* hasKeyState(queue: string): Plan<boolean> {
-  const firstKeys = yield* keysAfter(queue, '', 1)
-  return firstKeys.length > 0 || (yield* readKeyStatus(queue)).has_hints === 1
-}
-
-function* hasEnqueueRate(queue: string): Plan<boolean> {
-  const rows = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
-  return rows.some((row) => row.queue === queue && storedEnqueueRate(row) !== null)
 }
 
 /** Returns true if a job is parked under a key that sorts after `after`. */

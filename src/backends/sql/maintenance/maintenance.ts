@@ -19,7 +19,7 @@ import { listDeferredTypes, typeLabel } from '../jobs/deferred-types.ts'
 import { deadLetterExpired, promoteDue } from '../jobs/due.ts'
 import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
-import { endPauses, type Fence } from '../limits/policy.ts'
+import { endPauses, type PolicyDialect } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
 import { atomically, byQueue, change, type Plan, type Row, read } from '../plan.ts'
 import { queueAndType, skipLocked, unlessLocked } from '../skip-locked.ts'
@@ -29,7 +29,11 @@ import type { Trim } from './finished-jobs.ts'
 import { withOwnerAges } from './retention-owners.ts'
 
 /** Each kind of work is capped at `limit` rows, so that one call never holds locks for long. */
-export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence: Fence): Plan<Reply<'store.maintain'>> {
+export function* maintain(
+  request: Request<'store.maintain'>,
+  trim: Trim,
+  dialect: PolicyDialect,
+): Plan<Reply<'store.maintain'>> {
   const { limit, retentionCounts, pruneUntil: until = Number.MAX_SAFE_INTEGER } = request
   if (request.isContinuation !== true) trim.restart()
   let pruned = (yield* unlessLocked('apply retention', () => change('archive_prune', [{ limit, until }]))) ?? 0
@@ -55,7 +59,7 @@ export function* maintain(request: Request<'store.maintain'>, trim: Trim, fence:
   const deadlined = deadlinedIds.length
   const queues = yield* read<QueueRow>('queue_list', [{}])
   yield* endPauses(queues)
-  const hasMoreKeys = yield* maintainKeys(queues, limit, fence)
+  const hasMoreKeys = yield* maintainKeys(queues, limit, dialect)
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   // A policy change that raced with a topic's registration, or version 0.1.0, may have overwritten the topic's limiter.
   yield* unlessLocked('close topics', () => change('topic_close', byQueue(topics.map(({ queue }) => queue))))

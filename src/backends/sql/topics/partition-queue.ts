@@ -82,10 +82,7 @@ export function openHeads<H extends Head>(topic: TopicLayout, heads: readonly H[
   return heads.filter(({ partition_queue, lease_epoch }) => {
     if (lease_epoch > 0) return true
     const partition = partitionOfQueue(partition_queue)
-    if (isOld(topic, partition_queue)) {
-      // @guard sql-new-partition-waits-for-old-jobs
-      return !blockedOldPartitions.has(partition)
-    }
+    if (isOld(topic, partition_queue)) return !blockedOldPartitions.has(partition)
     return partitionsBefore(partition, { before, count }).every((oldPartition) => !oldPartitions.has(oldPartition))
   })
 }

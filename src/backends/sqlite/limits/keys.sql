@@ -27,7 +27,7 @@ SELECT @key_columns
 FROM holdfast_key_state
 WHERE namespace_id = :ns AND queue = :queue AND key = :key
 
--- name: key_next
+-- name: key_next (SQLite only)
 -- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
 -- serve them. `type` is empty, or selects the jobs that were deferred for workers with that handler.
 SELECT @key_columns
@@ -88,7 +88,7 @@ FROM (
   LIMIT :limit
 )
 
--- name: key_due
+-- name: key_due (SQLite only)
 -- Lists the concurrency keys with parked jobs whose pause or rate limit has ended.
 SELECT key
 FROM holdfast_key_state INDEXED BY holdfast_key_state_wake
@@ -96,7 +96,7 @@ WHERE namespace_id = :ns AND queue = :queue AND wake_at <= :until
 ORDER BY wake_at
 LIMIT :limit
 
--- name: key_expired
+-- name: key_expired (SQLite only)
 -- Lists the concurrency keys whose pause has ended and whose token bucket is full again.
 SELECT key
 FROM holdfast_key_state INDEXED BY holdfast_key_state_limited
@@ -143,7 +143,7 @@ SELECT
 -- Lists the queues that have any hint, with one index lookup per queue.
 --@include scan_queues(holdfast_key_hint, true)
 
--- name: hint_take
+-- name: hint_take (SQLite only)
 -- Deletes and returns the hints of the first `limit` keys after `after`.
 DELETE FROM holdfast_key_hint
 WHERE namespace_id = :ns

@@ -1,7 +1,7 @@
 -- Claiming from a queue that has limits.
 --
 -- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
--- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
+-- limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
 -- so later claims do not read it again.
 --
 -- A job that the worker has no handler for is parked under a label: byte 0x01 followed by the job's type (see
@@ -39,7 +39,7 @@ WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit
 
--- name: job_park
+-- name: job_park (SQLite only)
 -- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
 --! positional
 UPDATE holdfast_job

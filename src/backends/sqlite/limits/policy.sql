@@ -85,7 +85,7 @@ WHERE namespace_id = :ns AND queue = :queue AND pause_until <= :now
 DELETE FROM holdfast_queue_policy
 WHERE namespace_id = :ns AND queue = :queue
 
--- name: queue_mark_limited
+-- name: queue_mark_limited (SQLite only)
 -- Marks the queue as `limited`, so that claims also check its parked jobs.
 INSERT INTO holdfast_queue_policy (namespace_id, queue, paused, limited)
 VALUES (:ns, :queue, 0, 1)

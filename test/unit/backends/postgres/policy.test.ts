@@ -11,7 +11,16 @@ import type { Row } from '#dist/src/backends/sql/plan.js'
 import type { StatementName } from '#dist/src/backends/sql/statement-name.js'
 import { eventually } from '../../../support/event.ts'
 import { openBackend } from '../../../support/postgres/support.ts'
-import { claim, complete, definition, put, sendAck } from '../../../support/protocol.ts'
+import {
+  claim,
+  claimOf,
+  claimOne,
+  claimResultOf,
+  complete,
+  definition,
+  put,
+  sendAck,
+} from '../../../support/protocol.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 
 // Guarantees: Q6.
@@ -77,11 +86,12 @@ it('serializes claims under a limit, so that each counts the jobs of the previou
   await run('queue_lock', { queue: 'a' })
   const claims = Promise.all([1, 2, 3, 4].map((n) => claim(backend, { workerId: `w${n}`, queues: ['a'], limit: 2 })))
   await eventually(isWaiting, 'the claims to wait')
-  const first = await other.query(
-    "SELECT seq FROM holdfast.job WHERE namespace_id = $1 AND state = 'queued' ORDER BY seq LIMIT 1",
+  // An earlier release takes only the row lock.
+  await other.query(
+    `UPDATE holdfast.job SET state = 'running', lease_expires_at = 9e15
+    WHERE seq = (SELECT min(seq) FROM holdfast.job WHERE namespace_id = $1 AND state = 'queued')`,
     [ns],
   )
-  await run('job_claim_selected', { ...ASKED, seqs: [Number(first.rows[0].seq)] })
   await other.query('COMMIT')
   expect((await claims).flat()).toHaveLength(2)
 })
@@ -128,4 +138,82 @@ it('one limited queue adds no statements for 199 other queues, and is served in 
   const all = await served([], 5)
   expect(all.queues).toEqual(['l5', 'l100', 'l150'])
   expect(all.names.filter((name) => name === 'job_claim')).toHaveLength(2)
+})
+
+const throttleCounts = async (): Promise<readonly number[]> =>
+  (await backend.call('queue.policy', { changes: [], usage: ['a'] })).usage.flatMap(({ throttles }) =>
+    throttles.map(({ count }) => count),
+  )
+
+const ONE_PER_HOUR = { limit: 1, perMs: 3_600_000, burst: 1 }
+
+/** Leaves the queue `a` with one running job, two waiting jobs, and two counted throttles. */
+async function fillToLimit(limits: object) {
+  await backend.call('queue.policy', { changes: [{ queue: 'a', ...limits }] })
+  for (let n = 0; n < 3; n += 1) await put(backend, { queue: 'a', concurrencyKey: 'k' })
+  const running = await claimOne(backend, { queues: ['a'], limit: 3 })
+  await claim(backend, { queues: ['a'] })
+  return running
+}
+
+// Guarantees: Q2.
+it.each([
+  [{ maxInFlight: 1 }, 'IN_FLIGHT_EXCEEDED'],
+  [{ maxInFlight: 1, fair: true }, 'IN_FLIGHT_EXCEEDED'],
+  [{ rate: ONE_PER_HOUR }, 'RATE_EXCEEDED'],
+  [{ maxPerKey: 1 }, 'KEY_LIMIT_EXCEEDED'],
+  [{ ratePerKey: ONE_PER_HOUR }, 'KEY_LIMIT_EXCEEDED'],
+])('one statement skips and counts a queue that is full under %j, without its lock', async (limits, reason) => {
+  await fillToLimit(limits)
+  const { id } = await put(backend, { queue: 'b' })
+  await other.query('BEGIN')
+  await run('queue_lock', { queue: 'a' })
+  const sent = vi.spyOn(Statements.prototype, 'get')
+  const result = await claimResultOf(backend, { queues: ['a', 'b'] })
+  const names = sent.mock.calls.flat()
+  sent.mockRestore()
+  await other.query('ROLLBACK')
+  expect(result).toMatchObject({ jobs: [{ id }], throttled: [{ queue: 'a', reason }], limited: ['a'] })
+  expect(names).toEqual(['job_claim'])
+  expect(await throttleCounts()).toEqual([3])
+})
+
+it('counts every throttle of concurrent claims', async () => {
+  await fillToLimit({ maxInFlight: 1 })
+  await Promise.all(Array.from({ length: 30 }, () => claim(backend, { queues: ['a'] })))
+  expect(await throttleCounts()).toEqual([32])
+})
+
+it('uses the slot that an ack in the same call frees', async () => {
+  const acks = [complete(await fillToLimit({ maxInFlight: 1 }))]
+  const reply = await backend.call('job.ackAndClaim', { acks, claims: [claimOf({ queues: ['a'] })], resend: false })
+  expect(reply.claimResults[0]?.jobs).toHaveLength(1)
+})
+
+it.each([
+  ['this release', (namespace: number) => `SELECT holdfast.queue_lock(${namespace}, 'a')`],
+  [
+    'an earlier release',
+    (namespace: number) => `SELECT FROM holdfast.queue_policy WHERE namespace_id = ${namespace} FOR NO KEY UPDATE`,
+  ],
+])('a wait behind claims of %s fails only if the lock never changes hands', async (_, lockSql) => {
+  await backend.call('queue.policy', { changes: [{ queue: 'a', maxInFlight: 5 }] })
+  await put(backend, { queue: 'a' })
+  const waiters = (count: number) =>
+    eventually(
+      async () => (await server.query('SELECT FROM pg_locks WHERE NOT granted')).length === count,
+      `${count} sessions to wait`,
+    )
+  const [second, last] = [await server.connect(), await server.connect()]
+  await other.query(`BEGIN; ${lockSql(ns)}`)
+  const handedOver = second.query(`BEGIN; ${lockSql(ns)}`)
+  await waiters(1)
+  await last.query("SET lock_timeout = '3s'")
+  const waited = last.query(`SELECT is_busy FROM holdfast.queue_lock(${ns}, 'a')`)
+  await waiters(2)
+  await other.query('COMMIT')
+  await handedOver
+  expect((await waited).rows).toEqual([{ is_busy: true }])
+  expect(await claimResultOf(backend, { queues: ['a'] })).toMatchObject({ jobs: [], unavailable: ['a'] })
+  await Promise.all([second.end(), last.end()])
 })

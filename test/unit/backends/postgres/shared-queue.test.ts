@@ -9,7 +9,7 @@ import { openBackend } from '../../../support/postgres/support.ts'
 import { claim, claimResultOf, definition, put } from '../../../support/protocol.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 
-const statement = new Statements('holdfast').get('job_claim_shared')
+const statement = new Statements('holdfast').get('job_claim_limited')
 
 let server: PostgresServer
 let other: Client
@@ -47,7 +47,10 @@ const claimIds = async (type: string, limit: number): Promise<string[]> =>
 /** Claims on the second connection, whose transaction the test controls. */
 function claimAsOther(type: string, limit: number): Promise<unknown> {
   const row = { queue: 'default', types: [type], limit, worker_id: 'other', nonce: 'n', lease_ms: 60_000, ordinal: 0 }
-  return other.query(statement.text, valuesFor(statement, ns, { rows: [row] }))
+  return other.query(
+    statement.text,
+    valuesFor(statement, ns, { rows: [{ ...row, is_lifted: false, lifted_keys: [] }] }),
+  )
 }
 
 const claimIsWaiting = (): Promise<unknown> =>
@@ -56,15 +59,15 @@ const claimIsWaiting = (): Promise<unknown> =>
 const policyRows = async (): Promise<number> =>
   (await other.query('SELECT FROM holdfast.queue_policy WHERE namespace_id = $1', [ns])).rows.length
 
-it('claims without the statements of a limited claim', async () => {
+it('claims without a transaction', async () => {
   const idsOf = await fill(8, ['a', 'b'])
   const logStart = (await server.log()).length
   expect(await claimIds('a', 3)).toEqual(idsOf('a').slice(0, 3))
   expect(await claimIds('b', 3)).toEqual(idsOf('b').slice(0, 3))
   expect(await claimIds('a', 3)).toEqual(idsOf('a').slice(3))
   const log = (await server.log()).slice(logStart)
-  expect(log.split('.shared_queue_pick(')).toHaveLength(4)
-  expect(log).not.toContain('FOR NO KEY UPDATE')
+  expect(log.split('.limited_claim(')).toHaveLength(4)
+  expect(log).not.toContain('BEGIN')
 })
 
 it('keeps the order of a type while another worker is parking its first jobs', async () => {
@@ -89,7 +92,7 @@ it('claims the next jobs after waiting for a claim of the same type', async () =
   expect(await claimed).toEqual(idsOf('a').slice(3, 5))
 })
 
-it('reports more jobs if one was enqueued while the claim waited', async () => {
+it('claims a job that was enqueued while the claim waited', async () => {
   await fill(1, ['b'])
   await claimIds('a', 1)
   await other.query('BEGIN')
@@ -98,8 +101,7 @@ it('reports more jobs if one was enqueued while the claim waited', async () => {
   await claimIsWaiting()
   const { id } = await put(backend, { type: 'a' })
   await other.query('COMMIT')
-  expect(await granted).toMatchObject({ jobs: [], more: true })
-  expect(await claimIds('a', 5)).toEqual([id])
+  expect(await granted).toMatchObject({ jobs: [{ id }], more: false })
 })
 
 it('parks at most 1,000 jobs per claim, and asks for another claim', async () => {
@@ -130,17 +132,17 @@ it('claims jobs that are still parked under a key after the limit was removed', 
   expect(await claimIds('a', 5)).toEqual([second.id])
 })
 
-it.each([{ paused: true }, { maxInFlight: 1 }, { fair: true }])(
-  'claims nothing after a change to %o',
-  async (change) => {
-    await fill(4, ['a', 'b'])
-    await backend.call('queue.policy', { changes: [{ queue: 'default', ...change }] })
-    await claimAsOther('a', 5)
-    expect(
-      (await other.query("SELECT FROM holdfast.job WHERE namespace_id = $1 AND state = 'running'", [ns])).rows,
-    ).toEqual([])
-  },
-)
+it.each([
+  [{ paused: true }, 0],
+  [{ maxInFlight: 1 }, 1],
+  [{ fair: true }, 2],
+])('applies a change to %o that the first statement of the claim did not see', async (change, count) => {
+  await fill(4, ['a', 'b'])
+  await backend.call('queue.policy', { changes: [{ queue: 'default', ...change }] })
+  await claimAsOther('a', 5)
+  const running = await other.query("SELECT FROM holdfast.job WHERE namespace_id = $1 AND state = 'running'", [ns])
+  expect(running.rows).toHaveLength(count)
+})
 
 it('reads few rows of a long queue with plans that were made for an empty table', async () => {
   await other.query('TRUNCATE holdfast.job; ANALYZE holdfast.job; DISCARD PLANS')

@@ -5,11 +5,12 @@
 
 import type { Claim, ClaimedJob, ClaimResult, Request, Throttle } from '../../../protocol/index.ts'
 import { ByteLimit, typesIn } from '../../../shared/claim-limits.ts'
-import type { QueueClaim } from '../../../sql/limits/limited-claim.ts'
-import { atomically, type Plan, read } from '../../../sql/plan.ts'
+import type { QueueClaim } from '../../../sql/limits/queue-claim.ts'
+import { type Plan, read } from '../../../sql/plan.ts'
 import { unlessLocked } from '../../../sql/skip-locked.ts'
-import { claimHeads, type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'
-import { ackAndClaimQueues, claimArgs, claimQueues, leasePicked } from './claim.ts'
+import { type HeadClaimResult, requestedPartitions } from '../../../sql/topics/heads.ts'
+import { claimLimited } from '../../limits/claim/claim.ts'
+import { ackAndClaimQueues, claimArgs, claimQueues } from './claim.ts'
 import { type AckAndClaimRow, readClaimResult } from './claim-result.ts'
 import type { ScannedReply } from './scan-position.ts'
 
@@ -80,14 +81,14 @@ function* claimTopics(claim: Claim, queueResult: ClaimResult): Plan<ClaimResult>
   }
 }
 
-/** Claims in one statement, or in a locking transaction if the topic has limits or is being repartitioned. */
+/** A topic that has limits or is being repartitioned needs a second statement, which locks it. */
 function* claimTopic(queueClaim: QueueClaim): Plan<HeadClaimResult> {
   const { claim, queue, requested, ordinal, load } = queueClaim
   const partitions = requestedPartitions(claim, queue)
   const topicArgs = { queue, partitions, types: typesIn(claim, queue) ?? null, bytes: load.rest.bytes ?? null }
   const args = { ...claimArgs(claim, requested, false, ordinal), ...topicArgs }
   const statement = yield* readClaimResult(yield* read<AckAndClaimRow>('partition_head_claim', [args]))
-  if (statement.isBlocked) return yield* atomically(() => claimHeads(queueClaim, leasePicked), true)
+  if (statement.isBlocked) return yield* claimLimited(queueClaim, { mayBeFull: true, partitions })
   for (const { payload } of statement.result.jobs) load.add(payload.length)
   return { jobs: statement.result.jobs, more: statement.result.more, throttle: null }
 }

@@ -26,6 +26,7 @@ FROM finished
 --@include archive_completed,
 --@include count_archived,
 --@include free_keys,
+acked AS MATERIALIZED (SELECT count(*) = cardinality(:id) AS is_complete, array_agg(queue) AS queues FROM finished),
 --@include claim
 -- Reading `finished` runs its DELETE, so this order makes the DELETE run first. It may wait for a lock, and must not
 -- hold the claim's locks by then (see lock-order.ts).

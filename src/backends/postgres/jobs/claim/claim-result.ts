@@ -1,7 +1,7 @@
 /** Decodes the rows that the claim statements return. */
 import { isHoldfastError } from '../../../../core/errors.ts'
 import { compactBytes } from '../../../../core/values/byte-views.ts'
-import type { ClaimedJob } from '../../../protocol/index.ts'
+import type { ClaimedJob, Throttle } from '../../../protocol/index.ts'
 import { deadLetterCorrupt } from '../../../sql/jobs/claim.ts'
 import { CLAIM_COLUMN, type ClaimRow, readLeased } from '../../../sql/jobs/row.ts'
 import type { Plan } from '../../../sql/plan.ts'
@@ -19,19 +19,28 @@ export type AckAndClaimRow = readonly [kind: number, ordinal: number | null, ...
 interface PolicyRow {
   readonly queue: string
   readonly has_limits: boolean
-  readonly by_key: boolean
-  /** False only for an empty queue with limits. A queue without limits becomes plain again in its separate claim. */
+  /** Set if the queue is full. */
+  readonly throttle: Throttle | null
+  readonly may_be_full: boolean
+  /** False for an empty or full queue with limits. A queue without limits becomes plain again in its separate claim. */
   readonly needs_separate_claim: boolean
 }
 
 /** The JSON of the SUMMARY row. A statement omits the fields that do not apply to it. */
 interface Summary extends Partial<Pick<ClaimStatement, 'isBlocked' | 'mixed' | 'deferred'>> {
   readonly policies?: readonly PolicyRow[] | null
+  readonly counted?: Readonly<Record<string, boolean>> | null
   readonly more?: boolean | null
   readonly dueInMs?: number | null
   /** The number of dead rows that the claim read, and the position of its last job (see `scan-position.ts`). */
   readonly deadRows?: number | null
   readonly position?: string | null
+}
+
+interface FullQueue {
+  readonly throttle: Throttle
+  /** Undefined if the claim ended before this queue, and was therefore not throttled. */
+  readonly isCounted: boolean | undefined
 }
 
 /** The result of one claim statement. */
@@ -44,8 +53,10 @@ export interface ClaimStatement {
   readonly limited: readonly string[]
   /** Queues that need a separate claim, because they have ready jobs under a limit or have parked jobs. */
   readonly separate: readonly string[]
-  /** The queues in `separate` that have no limits and are not served by key. */
-  readonly shared: readonly string[]
+  /** Whether the statement could not check for full queues, because some of its acks remain to be applied. */
+  readonly mayHaveFullQueues: boolean
+  /** The full queues, which the statement has skipped. */
+  readonly full: readonly FullQueue[]
   /** Queues with deferred sequences, which block the claim like due jobs. */
   readonly deferred: readonly string[]
   readonly result: ScannedClaimResult
@@ -63,11 +74,11 @@ export function finishedIndexes(rows: readonly AckAndClaimRow[]): readonly numbe
   return positions?.split('/').map((position) => Number(position) - 1) ?? []
 }
 
-/** Decodes the rows of a claim. A corrupt job is dead-lettered, so that it cannot block its queue. */
-export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimStatement> {
+export const summaryOf = <Fields>(rows: readonly AckAndClaimRow[]): Fields => JSON.parse(textOf(rows, SUMMARY) ?? '{}')
+
+/** Decodes the jobs of a claim. A corrupt job is dead-lettered, so that it cannot block its queue. */
+export function* readClaimedJobs(rows: readonly AckAndClaimRow[]): Plan<readonly ClaimedJob[]> {
   const jobs: ClaimedJob[] = []
-  const summary = JSON.parse(textOf(rows, SUMMARY) ?? '{}') as Summary
-  const { deadRows = null, position = null } = summary
   // The index is the ordinal, so there are gaps if the statement is not the first of its claim.
   const leased: (ClaimRow | undefined)[] = []
   for (const [kind, ordinal, ...row] of rows) {
@@ -85,14 +96,26 @@ export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimSta
       yield* deadLetterCorrupt(row, 'running', error.message)
     }
   }
+  return jobs
+}
+
+export function* readClaimResult(rows: readonly AckAndClaimRow[]): Plan<ClaimStatement> {
+  const jobs = yield* readClaimedJobs(rows)
+  const summary = summaryOf<Summary>(rows)
+  const { deadRows = null, position = null } = summary
+  const policies = summary.policies ?? []
+  const counted = new Map(Object.entries(summary.counted ?? {}))
   const queuesWhere = (matches: (policy: PolicyRow) => boolean): readonly string[] =>
-    summary.policies?.filter(matches).map(({ queue }) => queue) ?? []
+    policies.filter(matches).map(({ queue }) => queue)
   return {
     isBlocked: summary.isBlocked === true,
     mixed: summary.mixed ?? null,
-    limited: queuesWhere((policy) => policy.has_limits),
+    limited: queuesWhere((policy) => policy.has_limits || policy.throttle !== null),
     separate: queuesWhere((policy) => policy.needs_separate_claim),
-    shared: queuesWhere((policy) => !policy.has_limits && !policy.by_key),
+    mayHaveFullQueues: policies.some((policy) => policy.may_be_full),
+    full: policies.flatMap(({ queue, throttle }) =>
+      throttle === null ? [] : { throttle, isCounted: counted.get(queue) },
+    ),
     deferred: summary.deferred ?? [],
     result: {
       jobs,

@@ -12,6 +12,7 @@ WITH clock AS MATERIALIZED (
 ),
 -- Matches no row, but takes a table lock. A new pause or limit therefore waits for this claim, and the reverse.
 fence AS MATERIALIZED (SELECT FROM holdfast.queue_policy WHERE namespace_id = :ns AND queue = '' FOR KEY SHARE),
+acked AS (SELECT true AS is_complete, NULL::text[] AS queues),
 --@include claim
 --@include claim_result
 
@@ -20,13 +21,16 @@ fence AS MATERIALIZED (SELECT FROM holdfast.queue_policy WHERE namespace_id = :n
 -- - `types` lists what the worker handles: a type, or a queue, a newline and a type. NULL means all types.
 -- - `nonce` identifies the claim, and `ordinal` is the number of jobs that its earlier statements have leased.
 -- - `ranges` maps a queue to the parts of its index to read, in order to skip dead rows. It is usually NULL.
+-- - `skips_full` allows the statement to skip full queues. The CTE `acked` says in which queues the statement has
+--   finished jobs, and whether it has finished all that it was given.
 --! args: queues text[], limit bigint, bytes bigint, types text[], worker_id text, nonce text, ordinal bigint
---! args: lease_ms bigint, force integer, ranges jsonb
+--! args: lease_ms bigint, force integer, ranges jsonb, skips_full boolean
 --
 -- Step 1: choose the queues. A plain queue has no row in `policy`. The others are paused, have limits, or have parked
 -- jobs, which wait outside the index of ready jobs. Unlike EXISTS, ORDER BY with LIMIT forces the intended index.
+-- A full queue has a `throttle`, and is skipped. That check does not see the slots that this call's acks free.
 policy AS MATERIALIZED (
-  SELECT queue, paused, pause_until, by_key, has_limits, NOT paused AND (
+  SELECT queue, paused, pause_until, has_limits, throttle, may_be_full, NOT paused AND throttle IS NULL AND (
     NOT has_limits
     OR (
       SELECT seq FROM holdfast.job WHERE namespace_id = :ns AND queue = policy.queue AND state = 'queued' AND NOT parked
@@ -37,8 +41,15 @@ policy AS MATERIALIZED (
       WHERE namespace_id = :ns AND queue = policy.queue AND state = 'queued' AND parked ORDER BY 1 LIMIT 1
     ) IS NOT NULL
   ) AS needs_separate_claim
-  FROM holdfast.queue_policy AS policy,
-    LATERAL (SELECT num_nonnulls(max_in_flight, rate_limit, max_per_key) > 0 AS has_limits) AS limits
+  FROM holdfast.queue_policy AS policy, LATERAL (
+    SELECT
+      num_nonnulls(max_in_flight, rate_limit, max_per_key) > 0 AS has_limits, NOT is_complete AS may_be_full,
+      CASE WHEN :skips_full AND is_complete AND (policy.queue = ANY (acked.queues)) IS NOT TRUE
+        THEN holdfast.queue_throttle(policy, :types, NULL, clock.now) END AS throttle
+    FROM acked, clock
+    -- Keeps the planner from repeating the call for each use of its result.
+    OFFSET 0
+  ) AS limits
   WHERE namespace_id = :ns AND queue = ANY (:queues) AND (paused OR limited) AND NOT EXISTS (SELECT FROM fence)
 ),
 unpaused AS MATERIALIZED (
@@ -61,7 +72,7 @@ unpaused AS MATERIALIZED (
 ),
 -- To preserve the queue order, the claim stops at the first queue that needs a separate claim.
 claimable AS MATERIALIZED (
-  SELECT queue FROM unpaused
+  SELECT queue, i FROM unpaused
   WHERE queue NOT IN (SELECT queue FROM policy)
     AND (i > (SELECT min(i) FROM unpaused WHERE needs_separate_claim)) IS NOT TRUE
 ),
@@ -70,9 +81,9 @@ claimable AS MATERIALIZED (
 status AS MATERIALIZED (
   SELECT
     due_at - now AS due_in_ms, :force = 0 AND (least(due_at, deadline_at) <= now) IS TRUE AS is_blocked,
-    @dead_rows_read AS dead_rows
+    @dead_rows_read AS dead_rows, now, separate_i
   FROM clock, LATERAL (
-    SELECT min(deadline_at) AS deadline_at, least(
+    SELECT min(i) FILTER (WHERE needs_separate_claim) AS separate_i, min(deadline_at) AS deadline_at, least(
       min(CASE WHEN has_deferred_job THEN least(due_at, now) ELSE due_at END),
       (SELECT min(pause_until) FROM policy WHERE paused)
     ) AS due_at
@@ -81,7 +92,8 @@ status AS MATERIALIZED (
 ),
 -- Step 3: lock ready jobs. Materializing makes the limit hold under any plan. 9e18 stands for "no bound".
 locked AS MATERIALIZED (
-  SELECT ready.*, :types IS NULL OR type = ANY (:types) OR ready.queue || chr(10) || type = ANY (:types) AS has_handler
+  SELECT
+    ready.*, i, :types IS NULL OR type = ANY (:types) OR ready.queue || chr(10) || type = ANY (:types) AS has_handler
   FROM claimable
   LEFT JOIN LATERAL jsonb_to_recordset(:ranges -> claimable.queue) AS range (
     min_priority bigint, max_priority bigint, after_at bigint, after_seq bigint, until_at bigint, until_seq bigint
@@ -107,6 +119,10 @@ picked AS MATERIALIZED (
     array_agg(concat_ws('/', queue, priority, run_at, seq))
       FILTER (WHERE has_handler AND fits AND :ranges IS NOT NULL) AS positions,
     (array_agg(queue) FILTER (WHERE NOT has_handler))[1] AS other_types_queue,
+    -- The position of the queue in which the claim ended, if it did.
+    least(
+      min(i) FILTER (WHERE NOT (has_handler AND fits)), CASE WHEN count(*) >= :limit THEN coalesce(max(i), 0) END
+    ) AS last_i,
     bool_or(NOT fits) AS is_over_bytes, count(*) >= :limit AS is_full, @dead_rows_read AS dead_rows
   FROM (
     SELECT *, (sum(bytes) OVER (ROWS UNBOUNDED PRECEDING) - bytes >= :bytes) IS NOT TRUE AS fits FROM locked
@@ -133,6 +149,13 @@ SELECT 2, NULL, NULL, json_build_object(
   'isBlocked', is_blocked,
   'dueInMs', due_in_ms,
   'policies', (SELECT json_agg(policy) FROM policy WHERE NOT paused),
+  -- The full queues that the claim reached with room left, and for each whether its throttle has been counted.
+  'counted', (
+    SELECT json_object_agg(queue, holdfast.throttle_try_count(:ns, queue, throttle ->> 'reason', now))
+    FROM policy
+    WHERE throttle IS NOT NULL AND NOT is_blocked
+      AND (array_position(:queues, queue) > least(last_i, separate_i)) IS NOT TRUE
+  ),
   'deferred', ARRAY(SELECT queue FROM unpaused WHERE has_deferred_job),
   'mixed', other_types_queue,
   'deadRows', picked.dead_rows - status.dead_rows,

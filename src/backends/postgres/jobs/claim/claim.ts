@@ -5,19 +5,17 @@
  * more due jobs than one claim promotes.
  */
 
-import type { Claim, ClaimedJob, Request } from '../../../protocol/index.ts'
-import { typesIn } from '../../../shared/claim-limits.ts'
+import type { Claim, ClaimedJob, Request, Throttle } from '../../../protocol/index.ts'
 import { ackAndClaimReply } from '../../../sql/jobs/ack.ts'
 import { ClaimProgress } from '../../../sql/jobs/claim.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
-import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import { endPauses } from '../../../sql/limits/policy.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
-import type { QueueClaimResult } from '../../../sql/limits/queue-claim.ts'
-import { atomically, byQueue, change, groupBy, type Plan, type Row, read } from '../../../sql/plan.ts'
+import { byQueue, change, groupBy, type Plan, type Row, read } from '../../../sql/plan.ts'
 import { unlessLocked } from '../../../sql/skip-locked.ts'
 import { requestedPartitions } from '../../../sql/topics/heads.ts'
+import { claimLimited, countThrottles } from '../../limits/claim/claim.ts'
 import { advanceDeferred } from '../../sequences/deferred.ts'
 import { type Acknowledged, acknowledge } from './ack.ts'
 import { type AckAndClaimRow, type ClaimStatement, readClaimResult } from './claim-result.ts'
@@ -74,6 +72,7 @@ export function claimArgs(claim: PositionedClaim, limit: number, isForced: boole
     types: typesArg(types, queueTypes),
     bytes: bytes ?? null,
     ranges: positions === undefined ? null : scanRanges(positions),
+    skips_full: claim.lifted === undefined,
   }
 }
 
@@ -127,8 +126,8 @@ function* claimAfterDueJobs(claim: Claim, first: ClaimStatement): Plan<ScannedCl
 /**
  * Continues a claim after its first statement. That statement stops at the first queue that needs a separate claim,
  * because it has limits, parked jobs (ready jobs that wait for their concurrency key) or job types that this worker
- * cannot handle. Each such queue gets its own transaction, and each run of ordinary queues between them gets one
- * statement. This preserves the claim's queue order.
+ * cannot handle. Each such queue gets its own statement, and so does each run of ordinary or full queues between them.
+ * This preserves the claim's queue order.
  */
 function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<ScannedClaimResult> {
   if (first.mixed === null && first.separate.length + first.limited.length === 0) return first.result
@@ -138,9 +137,9 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<Scanne
   for (const queue of first.limited) limited.add(queue)
   const queuesToWake: string[] = []
   const unavailable: string[] = []
-  // `ClaimStatement` describes separate, shared and mixed queues.
+  // `ClaimStatement` describes separate and mixed queues.
   const separate = new Set<string>()
-  const shared = new Set<string>()
+  const uncounted: Throttle[] = []
   let mixed: string | null = null
   let queueIndex = 0
   const nextSeparate = (): number => {
@@ -152,7 +151,17 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<Scanne
     jobs.push(...statement.result.jobs)
     for (const { payload } of statement.result.jobs) load.add(payload.length)
     for (const queue of statement.separate) separate.add(queue)
-    for (const queue of statement.shared) shared.add(queue)
+    for (const { throttle, isCounted } of statement.full) {
+      // As in `mayClaimMore`, jobs behind a key's limit count as more work for a claim that has no room left.
+      const more = isCounted === undefined && progress.remaining === 0 && throttle.reason === 'KEY_LIMIT_EXCEEDED'
+      progress.add(throttle.queue, {
+        jobs: [],
+        more,
+        throttle: isCounted === undefined ? null : throttle,
+        isLimited: true,
+      })
+      if (isCounted === false) uncounted.push(throttle)
+    }
     mixed = statement.mixed
     progress.more ||= mixed === null && statement.result.more
     queueIndex = nextSeparate()
@@ -165,8 +174,8 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<Scanne
     if (requested === 0 && progress.more && (limited.has(queue) || !separate.has(queue))) queueIndex += 1
     else if (queue === mixed || separate.has(queue)) {
       const queueClaim = progress.claimFor(queue)
-      const kind = { isMixed: queue === mixed, isShared: shared.has(queue) }
-      const claimed = yield* unlessLocked('claim', () => claimSeparately(queueClaim, kind), queue)
+      const options = { mayBeFull: first.mayHaveFullQueues }
+      const claimed = yield* unlessLocked('claim', () => claimLimited(queueClaim, options), queue)
       if (claimed === null) unavailable.push(queue)
       else progress.add(queue, claimed)
       if (claimed?.isForOthers === true) queuesToWake.push(queue)
@@ -176,6 +185,7 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<Scanne
       addStatement(yield* claimOnce(claimArgs(ordinaryClaim, requested, true, jobs.length)))
     }
   }
+  yield* countThrottles(uncounted)
   return {
     ...first.result,
     jobs,
@@ -184,38 +194,6 @@ function* claimRemainingQueues(claim: Claim, first: ClaimStatement): Plan<Scanne
     ...(queuesToWake.length > 0 && { queuesToWake }),
     ...(unavailable.length > 0 && { unavailable }),
   }
-}
-
-function* claimSeparately(
-  queueClaim: QueueClaim,
-  { isMixed, isShared }: { readonly isMixed: boolean; readonly isShared: boolean },
-): Plan<QueueClaimResult> {
-  const claimed = isMixed || isShared ? yield* claimShared(queueClaim) : null
-  const claimQueue = isMixed ? claimMixed : claimLimited
-  return claimed ?? (yield* atomically(() => claimQueue(queueClaim, leasePicked), true))
-}
-
-/**
- * Claims in one statement from a queue that has no limits, but is shared with workers that have other handlers. Returns
- * null if the queue needs the general claim after all.
- */
-function* claimShared({ claim, queue, requested, ordinal, load }: QueueClaim): Plan<QueueClaimResult | null> {
-  const types = typesIn(claim, queue) ?? null
-  const args = { ...claimArgs({ ...claim, ...load.rest }, requested, true, ordinal), queue, types }
-  const { isBlocked, mixed, result } = yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim_shared', [args]))
-  if (isBlocked) return null
-  for (const { payload } of result.jobs) load.add(payload.length)
-  return { jobs: result.jobs, more: result.more, throttle: null, isLimited: false, isForOthers: mixed !== null }
-}
-
-/** Leases the jobs that were selected under a queue's limits. */
-export function* leasePicked(
-  picked: readonly Candidate[],
-  { claim, ordinal }: QueueClaim,
-): Plan<readonly ClaimedJob[]> {
-  const { workerId, nonce, leaseMs } = claim
-  const row = { seqs: picked.map(({ seq }) => seq), ordinal, worker_id: workerId, nonce, lease_ms: leaseMs }
-  return (yield* readClaimResult(yield* read<AckAndClaimRow>('job_claim_selected', [row]))).result.jobs
 }
 
 /** Blocks all claims until the transaction ends, so that later claims see its changes. */

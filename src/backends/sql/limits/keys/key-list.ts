@@ -19,7 +19,7 @@ import {
 import { groupBy, type Plan, read } from '../../plan.ts'
 import { byReadiness, type Candidate } from '../queue-claim.ts'
 import { openKeyTable, runningCounts } from '../usage.ts'
-import { byBytes, keysAfter, pluckKeys, readKeyStatus } from './key-index.ts'
+import { byBytes, keysAfter, pluckKeys, readKeyStatus } from './key-status.ts'
 
 /** How many ready jobs, and how many jobs under type labels, are examined. Those jobs are not indexed by key. */
 const UNINDEXED_JOBS_MAX = 2_000

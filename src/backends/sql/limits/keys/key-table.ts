@@ -25,7 +25,7 @@ import {
 import { type Bucket, FULL_BUCKET, NO_LIMITS, takeTokens } from '../../../shared/limits.ts'
 import { concurrencyKeyOf, isLabel, labelType, MAIN_ROTATION } from '../../jobs/deferred-types.ts'
 import { corrupt } from '../../jobs/row.ts'
-import { change, type Plan, type Row, read } from '../../plan.ts'
+import { change, defer, type Plan, type Row, read } from '../../plan.ts'
 import type { Candidate } from '../queue-claim.ts'
 
 /** Lower ranks are served first. In a fair queue, a rank is `[FAIR_PRIORITY, 0, turn number]`. */
@@ -275,7 +275,7 @@ export class KeyTable {
       'key_rotate',
       rotated.map((range) => ({ queue, rank_priority: FAIR_PRIORITY, ...range })),
     )
-    yield* change('key_save', changed)
-    yield* change('key_drop', idle)
+    yield* defer(change('key_save', changed))
+    yield* defer(change('key_drop', idle))
   }
 }

@@ -12,10 +12,12 @@ import { ClaimProgress, deadLetterCorrupt } from '../../../sql/jobs/claim.ts'
 import { deadLetterExpired, MOVED_PER_CLAIM_MAX, promoteDue } from '../../../sql/jobs/due.ts'
 import { alreadyClaimedBy } from '../../../sql/jobs/lease.ts'
 import { CLAIM_COLUMN, type ClaimRow, readClaimed } from '../../../sql/jobs/row.ts'
-import { type Candidate, claimLimited, claimMixed, type QueueClaim } from '../../../sql/limits/limited-claim.ts'
 import type { QueueRow } from '../../../sql/limits/policy-row.ts'
+import type { Candidate, QueueClaim } from '../../../sql/limits/queue-claim.ts'
 import { change, type Plan, type Row, read, write } from '../../../sql/plan.ts'
-import { claimHeads, requestedPartitions } from '../../../sql/topics/heads.ts'
+import { requestedPartitions } from '../../../sql/topics/heads.ts'
+import { claimLimited, claimMixed } from '../../limits/limited-claim.ts'
+import { claimHeads } from '../../limits/topic-claim.ts'
 
 /**
  * A claim on more than FEW_QUEUES queues stops as soon as it is full. If the first FIRST_QUEUES queues do not fill it,

@@ -52,7 +52,14 @@ function columnsIn(name: StatementName): Promise<readonly string[]> {
   const statement = statements.get(name)
   const values = valuesFor(statement, ns, {
     rows: [],
-    args: { limit: 0, queues: [], force: 0, name: 'other', id: 'none' },
+    args: {
+      limit: 0,
+      queues: [],
+      force: 0,
+      name: 'other',
+      id: 'none',
+      ...(name === 'job_claim_limited' && { queue: 'none' }),
+    },
   })
   // This statement takes the namespace's UUID and always inserts one job.
   if (name === 'job_enqueue_one') values.splice(0, values.length, mark, ...valuesFor(statement, ns, ONE_JOB).slice(1))

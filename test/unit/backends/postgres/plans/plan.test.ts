@@ -128,15 +128,11 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['parked_keys', () => ({}), { queue: 'a', after: '', limit: BATCH }],
   ['parked_first', () => ({ queue: 'a', key: 'k', limit: 1 }), undefined],
   ['key_status', () => ({}), { queue: 'a' }],
-  ['key_next', (index) => ({ type: index === 0 ? '' : `t${index}` }), { queue: 'a', limit: BATCH }],
   ['key_rotate', (i) => ({ first_turn: 2 * i, last_turn: 2 * i + 1, shift: JOBS }), { queue: 'a', rank_priority: 0 }],
-  ['key_due', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
-  ['key_expired', () => ({}), { queue: 'a', until: JOBS, limit: BATCH }],
   ['key_page', () => ({}), { queue: 'a', after: '', with_settings: 0, limit: BATCH }],
   ['key_find', (index) => ({ key: `g${index + 1}` }), { queue: 'a' }],
   ['key_drop', (index) => ({ key: `g${index + 1}` }), { queue: 'a' }],
   ['key_count', (index) => ({ key: `g${index + 1}` }), { queue: 'a', limit: BATCH }],
-  ['hint_take', () => ({}), { queue: 'a', after: '', limit: BATCH }],
   ['hint_queues', () => ({}), {}],
   ['partition_head_list', (index) => ({ queue: 'o', partition_queue: index }), undefined],
   ['partition_head_claim', () => ({}), { ...claim, queue: 'o', partitions: numbers }],
@@ -202,7 +198,6 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['entity_kinds', () => ({}), { limit: BATCH }],
   ['job_replace', (index) => ({ ...due(index), ...PLAIN, state: 'queued', updated_at: 1, run_at: 1 }), undefined],
   ['job_edit', () => ({}), { seq: JOBS / 2, priority: 1, sets_metadata: 0 }],
-  ['job_park', (index) => ({ seq: JOBS / 2 + index }), undefined],
   ['event_list', (i) => ({ i, stream: `s${i}`, partition: 0, after: JOBS / 2, limit: 1, bytes: 9 }), undefined],
   [
     'event_publish',
@@ -228,7 +223,6 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ],
   ['publish_receipt_find', (index) => ({ stream_id: 1, nonce: `n${index + 1}` }), undefined],
   ['publish_receipt_trim', () => ({}), { keep_ms: 1, limit: BATCH }],
-  ['job_claim_selected', () => ({}), { ...claim, seqs: numbers.map((index) => JOBS / 2 + index), ordinal: 0 }],
 ]
 
 function literal(value: unknown): string {
@@ -384,6 +378,41 @@ async function explain(client: Client, text: string): Promise<number> {
   return mostRows(rows[0]['QUERY PLAN'][0].Plan)
 }
 
+const LIMITED = { ...claim, queue: 'a', types: ['t'], is_lifted: false, lifted_keys: [], ignores_due_backlog: true }
+/** Statements that work inside functions, each with the policy under which it runs. */
+const FUNCTIONS: readonly (readonly [StatementName, policy: string, args: object])[] = [
+  ['job_claim_limited', `max_in_flight = ${JOBS}`, LIMITED],
+  ['job_claim_limited', 'max_per_key = 1, is_rescanning = true', LIMITED],
+  ['job_claim_limited', 'fair = true, key_rate_limit = 1, key_rate_per_ms = 1, key_rate_burst = 1', LIMITED],
+  ['job_claim_limited', `queue = 'o', max_in_flight = ${BATCH}`, { ...LIMITED, queue: 'o', partitions: numbers }],
+  ['key_maintain', 'fair = true', { queue: 'a', keys_max: BATCH, expired_max: BATCH }],
+]
+
+/** EXPLAIN does not look inside a function. Returns the indexes and tables of which one has read a large part. */
+async function readsOfFunctions(client: Client): Promise<string[]> {
+  const counters = async (): Promise<{ relname: string; count: string }[]> =>
+    (
+      await client.query(`SELECT relname, pg_stat_get_xact_tuples_returned(oid) AS count FROM pg_class
+        WHERE relnamespace = 'holdfast'::regnamespace ORDER BY oid`)
+    ).rows
+  const excessive: string[] = []
+  for (const [name, policy, args] of FUNCTIONS) {
+    await client.query(`BEGIN;
+      INSERT INTO holdfast.queue_policy (namespace_id, queue, paused, limited, by_key) VALUES (1, 'a', false, true, true);
+      UPDATE holdfast.queue_policy SET ${policy}`)
+    const before = await counters()
+    const statement = statements.get(name)
+    await client.query(statement.text, valuesFor(statement, 1, { rows: [{ ...args }] }))
+    const reads = (await counters()).map(({ count }, index) => Number(count) - Number(before[index]?.count))
+    await client.query('ROLLBACK')
+    expect(Math.max(...reads)).toBeGreaterThanOrEqual(BATCH)
+    // The smallest of the tables has 10,000 rows.
+    for (const [index, count] of reads.entries())
+      if (count >= 4 * BATCH * BATCH) excessive.push(`${policy}: ${count} of ${before[index]?.relname}`)
+  }
+  return excessive
+}
+
 /** Fakes the statistics after a vacuum that left only `rows` live rows and could not release any pages. */
 const vacuumedWith = (rows: number) =>
   admin.query(`UPDATE pg_class SET reltuples = ${rows}, relpages = pg_relation_size(oid) / 8192
@@ -417,6 +446,7 @@ describe.each(['never analysed', 'analysed while empty', 'analysed', ...Object.k
       // Each statement must do some work. It may compare the batch's rows with each other, but not with the rest of the
       // table.
       expect(worked.filter(([, count]) => count === 0 || count > BATCH * BATCH)).toEqual([])
+      expect(await readsOfFunctions(client)).toEqual([])
       await client.end()
     })
   },

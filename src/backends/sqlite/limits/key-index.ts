@@ -11,59 +11,23 @@
  * - A scan over all keys. Claims run it after a policy change. Maintenance always runs it, which removes keys whose
  *   jobs were cancelled, and finds jobs that were parked without a hint.
  */
-import { isTypeLabel, keyedLabel, NO_KEY } from '../../jobs/deferred-types.ts'
-import { change, type Plan, read } from '../../plan.ts'
-import { type QueueRow, storedLimits } from '../policy-row.ts'
-import type { Candidate } from '../queue-claim.ts'
-import { KeyTable } from './key-table.ts'
 
-/** How many keys of each kind one claim brings up to date, unless it asks for more jobs than that. */
-export const KEYS_PER_BATCH = 250
+import { limitsClaims } from '../../shared/limits.ts'
+import { isTypeLabel, keyedLabel, NO_KEY } from '../../sql/jobs/deferred-types.ts'
+import {
+  type KeyBatchRequest,
+  type KeyStatus,
+  keysAfter,
+  pluckKeys,
+  readKeyStatus,
+} from '../../sql/limits/keys/key-status.ts'
+import { KeyTable } from '../../sql/limits/keys/key-table.ts'
+import { type EnqueueRateRow, type QueueRow, storedEnqueueRate, storedLimits } from '../../sql/limits/policy-row.ts'
+import type { Candidate } from '../../sql/limits/queue-claim.ts'
+import { change, type Plan, read } from '../../sql/plan.ts'
+
 /** A batch parks this many ready jobs per key that it may update. */
 const JOBS_PER_KEY = 4
-
-/** The row of `key_status`. */
-export interface KeyStatus {
-  readonly has_ready: number
-  readonly has_hints: number
-  /** 1 if jobs are parked because a worker had no handler for their type. */
-  readonly has_deferred: number
-  /** When the next paused or rate-limited key may be served. */
-  readonly wake_at: number | null
-  /** Until when any key has a pause or a limit of its own. */
-  readonly limited_until: number | null
-  readonly now: number
-}
-
-export const EMPTY_STATUS: KeyStatus = {
-  has_ready: 0,
-  has_hints: 0,
-  has_deferred: 0,
-  wake_at: null,
-  limited_until: null,
-  now: 0,
-}
-
-export function* readKeyStatus(queue: string): Plan<KeyStatus> {
-  const [status] = yield* read<KeyStatus>('key_status', [{ queue }])
-  return status ?? EMPTY_STATUS
-}
-
-/** Orders keys by their UTF-8 bytes, as both databases do. */
-export const byBytes = (a: string, b: string): number => Buffer.compare(Buffer.from(a), Buffer.from(b))
-
-export const pluckKeys = (rows: readonly { readonly key: string }[]): string[] => rows.map(({ key }) => key)
-
-/**
- * Returns the first keys after `after` that have parked jobs or a row in `key_state`. With `withSettings`, such a row
- * counts only if it has an override or a pause.
- */
-export function* keysAfter(queue: string, after: string, limit: number, { withSettings = false } = {}): Plan<string[]> {
-  const page = { queue, after, limit, with_settings: Number(withSettings) }
-  const parked = yield* read<{ key: string }>('parked_keys', [page])
-  const stored = yield* read<{ key: string }>('key_page', [page])
-  return [...new Set(pluckKeys([...parked, ...stored]))].sort(byBytes).slice(0, limit)
-}
 
 interface KeyBatch {
   readonly keys: readonly string[]
@@ -170,16 +134,45 @@ export class KeyIndex {
   }
 }
 
-/** Indexes one large batch of a queue that was just made fair. Returns true if there may be more. */
-export function* indexBacklog(queue: string): Plan<boolean> {
+export function* indexKeys({ queue, keysMax, expiredMax }: KeyBatchRequest): Plan<boolean | null> {
   const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
-  if (row?.by_key !== 1) return false
+  if (row?.by_key !== 1) return null
   const index = new KeyIndex(row)
-  // Hints are left to claims. Producers can add them as fast as they are taken, and the caller waits for the end.
-  const hasMore = yield* index.update(
-    { ...(yield* readKeyStatus(queue)), has_hints: 0, wake_at: null },
-    2 * KEYS_PER_BATCH,
-  )
+  if (expiredMax !== null) return yield* maintainQueue(index, keysMax, expiredMax)
+  const hasMore = yield* index.update({ ...(yield* readKeyStatus(queue)), has_hints: 0, wake_at: null }, keysMax)
   yield* index.save()
   return hasMore
+}
+
+function* maintainQueue(index: KeyIndex, keysMax: number, expiredMax: number): Plan<boolean> {
+  const { queue, now } = index.row
+  const expired = pluckKeys(yield* read('key_expired', [{ queue, until: now, limit: expiredMax }]))
+  yield* index.table.refresh(expired)
+  const hasUnindexedKeys = yield* index.update(yield* readKeyStatus(queue), keysMax, { isScanning: true })
+  const hasMore = hasUnindexedKeys || expired.length >= expiredMax
+  yield* index.save()
+  if (!hasMore) yield* dropUnusedState(index)
+  return hasMore
+}
+
+/** Returns a queue to the fastest claim that its policy allows, once it has no parked jobs and no per-key state. */
+export function* dropUnusedState(index: KeyIndex): Plan<void> {
+  const { queue, limits } = index.table
+  if (limits.fair === true || limits.ratePerKey !== undefined) return
+  if (yield* hasKeyState(queue)) return
+  index.set({ by_key: 0, is_rescanning: 0 })
+  if (index.row.paused === 1 || limitsClaims(limits)) return yield* index.save()
+  yield* change('queue_drop', [{ queue }])
+  if (!(yield* hasEnqueueRate(queue))) yield* change('throttle_drop', [{ queue }])
+}
+
+/** Returns true if a concurrency key has stored state, or a hint that an enqueue has parked jobs under it. */
+function* hasKeyState(queue: string): Plan<boolean> {
+  const firstKeys = yield* keysAfter(queue, '', 1)
+  return firstKeys.length > 0 || (yield* readKeyStatus(queue)).has_hints === 1
+}
+
+function* hasEnqueueRate(queue: string): Plan<boolean> {
+  const rows = yield* read<EnqueueRateRow>('enqueue_limiter_list', [{}])
+  return rows.some((row) => row.queue === queue && storedEnqueueRate(row) !== null)
 }

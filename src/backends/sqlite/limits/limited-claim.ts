@@ -1,6 +1,6 @@
 /**
- * Claims jobs from a queue that has limits, is fair, or is shared by workers with different handlers. The transaction
- * locks the queue's policy row, so claims run one at a time and their counts of running jobs stay correct.
+ * Claims jobs from a queue that has limits, is fair, or is shared by workers with different handlers. PostgreSQL runs
+ * the same rules inside the server, in postgres/limits/claim.
  *
  * A claim *parks* each job that it must skip: the job stays queued, but leaves the index of ready jobs, so that no
  * later claim scans it again. From the first job that is parked under a concurrency key, the queue is *served by key*:
@@ -19,16 +19,15 @@ import {
   throttleOf,
   withoutLifted,
 } from '../../shared/limits.ts'
-import { AFTER_LABELS } from '../jobs/deferred-types.ts'
-import { change, type Plan, read } from '../plan.ts'
-import { EMPTY_STATUS, KEYS_PER_BATCH, KeyIndex, type KeyStatus, readKeyStatus } from './keys/key-index.ts'
-import { KeyPicker } from './keys/key-picker.ts'
-import { dropUnusedState, isAnyParked } from './policy.ts'
-import { type QueueRow, storedBucket, storedLimits } from './policy-row.ts'
-import type { Lease, QueueClaim, QueueClaimResult } from './queue-claim.ts'
-import { runningCounts } from './usage.ts'
-
-export type { Candidate, QueueClaim } from './queue-claim.ts'
+import { AFTER_LABELS } from '../../sql/jobs/deferred-types.ts'
+import { EMPTY_STATUS, KEYS_PER_BATCH, type KeyStatus, readKeyStatus } from '../../sql/limits/keys/key-status.ts'
+import { isAnyParked } from '../../sql/limits/policy.ts'
+import { type QueueRow, storedBucket, storedLimits } from '../../sql/limits/policy-row.ts'
+import type { Lease, QueueClaim, QueueClaimResult } from '../../sql/limits/queue-claim.ts'
+import { runningCounts } from '../../sql/limits/usage.ts'
+import { change, type Plan, read } from '../../sql/plan.ts'
+import { dropUnusedState, KeyIndex } from './key-index.ts'
+import { KeyPicker } from './key-picker.ts'
 
 const EMPTY_RESULT: QueueClaimResult = { jobs: [], more: false, throttle: null, isLimited: false, isForOthers: false }
 

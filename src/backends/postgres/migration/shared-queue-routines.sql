@@ -1,26 +1,14 @@
--- The functions that claims call. Most serve shared queues: queues without limits whose workers handle different job
--- types. A function sees fresh data after it has waited for a lock, so such a claim needs only one round trip.
+-- Only earlier releases call these functions. They claim from shared queues: queues without limits whose workers handle
+-- different job types. This release uses `limited_claim` for those.
 --
 -- A worker parks the jobs that it cannot handle: they stay queued, but move from the index of ready jobs to an index by
 -- `concurrency_key`. That column then has a label for the job's type, by which the other workers find the job.
-
--- The label of a job type. Real concurrency keys have no control characters, so all labels sort before all keys.
-CREATE OR REPLACE FUNCTION holdfast.type_label(job_type text) RETURNS text LANGUAGE sql IMMUTABLE AS $body$
-  SELECT chr(1) || job_type
-$body$;
-GRANT EXECUTE ON FUNCTION holdfast.type_label TO PUBLIC;
-
--- Whether a value of `concurrency_key` is a label instead of a real key.
-CREATE OR REPLACE FUNCTION holdfast.is_label(key text) RETURNS boolean LANGUAGE sql IMMUTABLE AS $body$
-  SELECT key COLLATE "C" < chr(2)
-$body$;
-GRANT EXECUTE ON FUNCTION holdfast.is_label TO PUBLIC;
 
 -- Picks up to `in_limit` jobs of the types `in_types`, with about `in_bytes` of payload. It returns:
 -- - `seqs`: the picked jobs in claim order. The caller leases them in the same statement.
 -- - `has_more`: the scan stopped early, so the worker should claim again.
 -- - `has_parked`: this call parked jobs for other workers.
--- - `is_refused`: nothing was picked, and the caller must use the slower claim in `limited-claim.ts`.
+-- - `is_refused`: nothing was picked, and the caller must use its claim for queues with limits.
 --
 -- The SET clauses also apply to the functions that it calls. They make every query read an index in order, whatever the
 -- table statistics are, and avoid planning or compiling the queries on each call.
@@ -165,17 +153,3 @@ BEGIN
 END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.shared_queue_park TO PUBLIC;
-
--- Makes a queue without parked jobs an ordinary queue again. Its throttle counts remain if it limits its enqueue rate.
-CREATE OR REPLACE FUNCTION holdfast.shared_queue_reset(in_ns integer, in_queue text) RETURNS void
-LANGUAGE plpgsql AS $body$
-BEGIN
-  DELETE FROM holdfast.queue_policy WHERE namespace_id = in_ns AND queue = in_queue;
-  DELETE FROM holdfast.throttle
-  WHERE namespace_id = in_ns AND queue = in_queue
-    AND NOT EXISTS (
-      SELECT FROM holdfast.enqueue_limiter WHERE namespace_id = in_ns AND queue = in_queue AND rate_limit > 0
-    );
-END
-$body$;
-GRANT EXECUTE ON FUNCTION holdfast.shared_queue_reset TO PUBLIC;

@@ -1,13 +1,11 @@
--- Claiming from a queue that has limits.
+-- Reads the waiting and running jobs of a queue that has limits, for listings, policy changes and maintenance.
 --
--- The claim locks the queue's policy, counts the running jobs, and picks from the ready and parked jobs (see
--- sql/limits/limited-claim.ts). It parks a job whose concurrency key is at its limit: the job leaves the ready index,
--- so later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
+-- A claim (claim/routines.sql) parks a job whose concurrency key is at its limit: the job leaves the ready index, so
+-- later claims do not read it again. A job that the worker has no handler for is parked under a label for its type.
 -- A label replaces the job's `concurrency_key`, which moves to `own_key`. It starts with byte 0x01 and the job's type.
 -- Real keys have no control characters, so only labels sort below 0x02 (see `deferred-types.ts`).
 --
 -- Each column of a `rows` header is sent as an array, and `:rows` lists them all.
--- `@unindexed(a)` means `a`, and keeps the planner from using an index on it.
 -- `@name` inserts a fragment, usually from this file or fragments.sql (see sql/sql-texts.ts).
 
 -- name: queue_lock
@@ -23,7 +21,6 @@ FROM (
     FROM holdfast.queue_policy
     WHERE namespace_id = :ns AND queue = ANY (:queue)
     ORDER BY queue
-    -- @guard postgres-limited-claim-locks-queue
     FOR NO KEY UPDATE
   ) AS locked
 ) AS policy
@@ -37,37 +34,15 @@ FROM holdfast.job
 WHERE namespace_id = :ns AND state = 'running' AND queue = ANY (:queue)
 GROUP BY 1
 
--- fragment: is_claimable
--- Skips a `job` that another session has locked, so that the claim does not wait for it. A row without `xmax` was never
--- locked. A debounced job is locked in any case, so that it cannot be replaced before the claim commits.
-(
-  (job.deduplication IS NULL AND job.xmax = '0')
-  -- A read-only listing has no transaction id, and must lock nothing. A claim got an id when it locked its queue.
-  OR pg_current_xact_id_if_assigned() IS NULL
-  OR holdfast.job_try_lock(job.seq, job.xmin)
-)
-
 -- name: ready_keys
 -- Lists a queue's ready jobs in claim order, with their concurrency keys and payload sizes. It leaves out parked jobs,
 -- which wait for a limit, a handler or their topic partition.
 --! args: queue text, limit bigint
 SELECT seq, type, @key_without_label AS key, priority, run_at, @payload_size AS bytes
 FROM holdfast.job AS job
-WHERE @is_ready_in(:queue) AND @is_claimable
+WHERE @is_ready_in(:queue)
 ORDER BY priority DESC, run_at, seq
 LIMIT :limit
-
--- name: job_park
--- Parks a ready job: moves it from the ready index to the index of its concurrency key, or of `label` if one is given.
---! rows: seq bigint, label text
-UPDATE holdfast.job AS job
-SET
-  parked = true,
-  concurrency_key = coalesce(input.label, @key_without_label),
-  own_key = CASE WHEN input.label IS NOT NULL THEN @key_without_label END
-FROM unnest(:rows) AS input (seq, label)
-WHERE @unindexed(job.state) = 'queued'
-  AND @job_by_seq(input)
 
 -- name: parked_count
 -- Counts a queue's jobs that are parked under a concurrency key or type label. Topic jobs are parked without a key, so
@@ -92,7 +67,6 @@ CROSS JOIN LATERAL (
     @payload_size AS bytes
   FROM holdfast.job AS job
   WHERE @is_parked_in(:queue) AND job.concurrency_key = input.key
-    AND @is_claimable
   ORDER BY @claim_order
   LIMIT input."limit"
 ) AS first

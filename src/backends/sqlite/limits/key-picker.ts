@@ -8,13 +8,22 @@
  *
  * Nothing is written before `finish`, so reading more of a key or of the rotation sees the same rows again.
  */
-import { type ByteLimit, typeSetIn } from '../../../shared/claim-limits.ts'
-import { keyAllowance } from '../../../shared/key-flow.ts'
-import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION, typeLabel } from '../../jobs/deferred-types.ts'
-import { change, groupBy, type Plan, read } from '../../plan.ts'
-import { byReadiness, type Candidate, type QueueClaim } from '../queue-claim.ts'
-import type { KeyIndex, KeyStatus } from './key-index.ts'
-import { byRank, jobRank, type KeyRow, type KeyState, type KeyTable, type Rank, storedRank } from './key-table.ts'
+import { type ByteLimit, typeSetIn } from '../../shared/claim-limits.ts'
+import { keyAllowance } from '../../shared/key-flow.ts'
+import { isLabel, keyedLabel, listDeferredTypes, MAIN_ROTATION, typeLabel } from '../../sql/jobs/deferred-types.ts'
+import type { KeyStatus } from '../../sql/limits/keys/key-status.ts'
+import {
+  byRank,
+  jobRank,
+  type KeyRow,
+  type KeyState,
+  type KeyTable,
+  type Rank,
+  storedRank,
+} from '../../sql/limits/keys/key-table.ts'
+import { byReadiness, type Candidate, type QueueClaim } from '../../sql/limits/queue-claim.ts'
+import { change, groupBy, type Plan, read } from '../../sql/plan.ts'
+import type { KeyIndex } from './key-index.ts'
 
 /** A claim stops after this much work that starts no job: parking a job, or removing a key that has become empty. */
 const SKIPPED_MAX = 1_000
@@ -279,7 +288,8 @@ export class KeyPicker {
     for (const { job, parkUnder } of parkedByKey) {
       const state = table.get(parkUnder)
       if (state.rank === null || byRank(jobRank(job), state.rank) < 0) table.setHead(state, job)
-      this.visitedKeys.push(state)
+      // A job for another worker does not throttle this claim.
+      if (!isLabel(parkUnder)) this.visitedKeys.push(state)
     }
   }
 

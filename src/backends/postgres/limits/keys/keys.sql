@@ -32,25 +32,6 @@ CROSS JOIN LATERAL (
   LIMIT 1
 ) AS stored
 
--- name: key_next
--- Lists the concurrency keys that have parked jobs and are neither paused nor rate limited, in the order in which to
--- serve them. `type` is empty, or selects the jobs that were deferred for workers with that handler.
---! args: queue text, limit bigint
---! rows: type text
-SELECT next.*
-FROM unnest(:rows) AS input (job_type)
-CROSS JOIN LATERAL (
-  SELECT @key_columns
-  FROM holdfast.key_state
-  WHERE namespace_id = :ns
-    AND queue = :queue
-    AND type = input.job_type
-    AND rank_seq IS NOT NULL
-    AND wake_at IS NULL
-  ORDER BY rank_priority, rank_at, rank_seq
-  LIMIT :limit
-) AS next
-
 -- name: key_save
 -- Stores the state of concurrency keys. The caller holds the lock on the queue's policy.
 --! args: queue text
@@ -132,24 +113,6 @@ SELECT
   ) AS jobs
 FROM unnest(:rows) AS input (key)
 
--- name: key_due
--- Lists the concurrency keys with parked jobs whose pause or rate limit has ended.
---! args: queue text, until bigint, limit bigint
-SELECT key
-FROM holdfast.key_state
-WHERE namespace_id = :ns AND queue = :queue AND wake_at <= :until
-ORDER BY wake_at
-LIMIT :limit
-
--- name: key_expired
--- Lists the concurrency keys whose pause has ended and whose token bucket is full again.
---! args: queue text, until bigint, limit bigint
-SELECT key
-FROM holdfast.key_state
-WHERE namespace_id = :ns AND queue = :queue AND limited_until <= :until
-ORDER BY limited_until
-LIMIT :limit
-
 -- name: key_page
 -- Lists the concurrency keys that have state, in order. `with_settings` keeps only those with an override or a pause.
 --! args: queue text, after text, with_settings integer, limit bigint
@@ -197,57 +160,16 @@ LIMIT 1
 -- Lists the queues that have hints, with one index lookup per queue. The condition `true` matches every hint.
 --@include scan_queues(holdfast.key_hint, true)
 
--- name: hint_take
--- Deletes the hints of the first `limit` keys after `after`, and returns each key with the `seq` of its oldest hint.
--- The scan skips from key to key, so the many hints of one key cannot hide another key. Each key gets an equal share of
--- 5,000 deletions, and at least one deletion. Its other hints remain for a later call.
---! args: queue text, after text, limit bigint
-WITH RECURSIVE keys AS (
-  -- The first key.
-  (
-    SELECT key, 1 AS key_count
-    FROM holdfast.key_hint
-    WHERE namespace_id = :ns AND queue = :queue AND key > :after
-    ORDER BY key
-    LIMIT 1
-  )
-  UNION ALL
-  -- The next key, or NULL after the last one.
-  SELECT
-    (
-      SELECT hint.key
-      FROM holdfast.key_hint AS hint
-      WHERE hint.namespace_id = :ns AND hint.queue = :queue AND hint.key > keys.key
-      ORDER BY hint.key
-      LIMIT 1
-    ),
-    key_count + 1
-  FROM keys
-  WHERE keys.key IS NOT NULL AND key_count < :limit
-),
-taken AS MATERIALIZED (
-  SELECT oldest.*
-  FROM keys
-  CROSS JOIN LATERAL (
-    SELECT hint.ctid AS address, hint.key, hint.seq
-    FROM holdfast.key_hint AS hint
-    WHERE hint.namespace_id = :ns AND hint.queue = :queue AND hint.key = keys.key
-    ORDER BY hint.seq
-    -- Finding a key costs more than deleting a hint, so one call deletes many hints of each key.
-    LIMIT (SELECT 1 + 5000 / greatest(1, count(key)) FROM keys)
-    FOR UPDATE SKIP LOCKED
-  ) AS oldest
-),
-deleted AS (
-  DELETE FROM holdfast.key_hint
-  WHERE ctid = ANY (ARRAY(SELECT address FROM taken))
-)
-SELECT key, min(seq) AS seq
-FROM taken
-GROUP BY key
+-- name: key_maintain (PostgreSQL only)
+-- Indexes one batch of a queue's keys (see index-routines.sql).
+--! writes
+--! args: keys_max bigint, expired_max bigint
+--! rows: queue text
+SELECT holdfast.key_maintain(:ns, queue, :keys_max, :expired_max)::integer AS has_more
+FROM unnest(:rows) AS input (queue)
 
 -- name: queue_advance
--- Saves a queue's state after a claim: its token bucket (`rate_`), the highest turn so far, and the keys after which
+-- Saves a queue's claim state: its token bucket (`rate_`), the highest turn so far, and the keys after which
 -- the next claim continues to read hints (`parked_after`) and to refresh the state of all keys (`scan_after`).
 --! args: queue text, rate_debt bigint, rate_at bigint, last_turn bigint, parked_after text, scan_after text
 --! args: is_rescanning integer, by_key integer
