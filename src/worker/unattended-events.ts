@@ -47,6 +47,9 @@ const STATE_BY_DECISION = {
 } as const
 
 export class UnattendedEvents {
+  /** Resolves when all earlier reports have been emitted. */
+  private emitted: Promise<void> = Promise.resolve()
+
   constructor(
     private readonly engine: WorkerEngine,
     private readonly events: WorkerListeners,
@@ -65,7 +68,7 @@ export class UnattendedEvents {
     const failure = expiryFailure(workerId)
     const dlqCode = kind === 'dead' ? ack.code : null
     const stalled: Report = { event: 'stalled', state: STATE_BY_DECISION[kind], dlqCode, failure, attempt, workerId }
-    void this.emit([lease.id], dlqCode === null ? [stalled] : [stalled, deadReport(dlqCode, failure)])
+    this.emit([lease.id], dlqCode === null ? [stalled] : [stalled, deadReport(dlqCode, failure)])
   }
 
   /** Reports jobs that were dead-lettered outside an attempt. */
@@ -75,7 +78,7 @@ export class UnattendedEvents {
       this.engine.logger.warn({ job_id: id, dlq_code: failure.code }, failure.message)
       this.engine.onFinished(id)
     }
-    void this.emit(ids, [deadReport(failure.code, failure)])
+    this.emit(ids, [deadReport(failure.code, failure)])
   }
 
   /** Reports a job that was cancelled because a parent failed. */
@@ -83,22 +86,28 @@ export class UnattendedEvents {
     this.engine.attemptCounts.others('cancelled')
     this.engine.logger.warn({ job_id: id, error: failure }, 'a job was cancelled because its parent failed')
     this.engine.onFinished(id)
-    void this.emit([id], [{ event: 'cancelled', state: 'cancelled', dlqCode: null, failure }])
+    this.emit([id], [{ event: 'cancelled', state: 'cancelled', dlqCode: null, failure }])
+  }
+
+  /** The reads of several reports run concurrently and may finish in any order, but their events keep this order. */
+  private emit(ids: readonly JobId[], reports: readonly Report[]): void {
+    if (ids.length > 0 && reports.some(({ event }) => this.events.has(event)))
+      this.emitted = this.emitAfter(this.emitted, ids, reports)
   }
 
   /**
    * Reads the other event fields from the store. If the read fails or the job was not retained, they get empty
    * defaults.
    */
-  private async emit(ids: readonly JobId[], reports: readonly Report[]): Promise<void> {
-    if (!reports.some(({ event }) => this.events.has(event))) return
+  private async emitAfter(earlier: Promise<void>, ids: readonly JobId[], reports: readonly Report[]): Promise<void> {
     for (const batch of batchesOf(ids, READ_BATCH_SIZE)) {
       const request = { ids: batch, ...shareOfReply(batch) }
       const { jobs } = await this.engine.backend.ask('job.get', request).catch(() => ({ jobs: [] }))
+      await earlier
       for (const [index, jobId] of batch.entries()) {
         const job = jobs[index]
         if (job?.hasOmittedValues) {
-          await this.emit([jobId], reports)
+          await this.emitAfter(earlier, [jobId], reports)
           continue
         }
         const fields = {
