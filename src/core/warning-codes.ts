@@ -219,7 +219,7 @@ export const WARNINGS = {
   },
   ISOLATION: {
     action: 'fixStore',
-    meaning: 'The default isolation of PostgreSQL is not `read committed`, so each write needs an extra round trip',
+    meaning: 'The default isolation of PostgreSQL is not `read committed`, so each write needs extra statements',
     advice: 'Set `default_transaction_isolation` to `read committed` for the role',
     repeat: UNTIL_FIXED,
   },

@@ -162,7 +162,11 @@ export class Runner {
       return this.db.query(sent, sent === statement ? values : [...values, lockMs], mode, onRequest)
     onRequest?.(null)
     const isClaiming = statement.isClaiming === true
-    return this.db.transaction((query) => query(statement, values, mode), { isClaiming, lockMs })
+    // A deferred statement travels with COMMIT, so it holds no lock while the server waits for the client.
+    const call: Call = { statement, values, mode }
+    return this.db
+      .transaction(async (_, deferred) => deferred.add(call), { isClaiming, lockMs })
+      .then(() => call.reply as QueryReply)
   }
 
   private waitForLocks<T>(waiting: LockWaiting, send: (lockMs: number | undefined) => Promise<T>): Promise<T> {

@@ -203,7 +203,7 @@ export class PostgresDatabase implements Database {
     onRequest?.(null)
     // Only a transaction can raise the server's timeouts on every kind of connection.
     if (this.exchange.isLinkSlow && !isOnce)
-      return this.transact((_, deferred) => send(deferred), isClaiming, this.beginSql)
+      return this.transact(async (_, deferred) => calls.forEach(deferred.add), isClaiming, this.beginSql)
     const client = await this.borrow(isClaiming)
     return this.withRelease(client, () => send(this.queueFor(client, [])))
   }

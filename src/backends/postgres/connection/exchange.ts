@@ -74,9 +74,11 @@ const SLOW_LINK_BYTES = 2 * 1024 * 1024
 const SLOW_LINK_MS = 600_000
 
 /** The native driver, which has no `connection`, sends every parameter as text. */
-function toDriverValue(client: object, value: unknown): unknown {
-  if (!(value instanceof BinaryArray)) return value
-  return 'connection' in client ? value.toBinary() : value.toLiteral()
+function driverValuesOf(client: object, { values = [] }: DriverQuery): unknown[] {
+  return values.map((value) => {
+    if (!(value instanceof BinaryArray)) return value
+    return 'connection' in client ? value.toBinary() : value.toLiteral()
+  })
 }
 
 /** Shorter values cost little as hex. */
@@ -102,7 +104,7 @@ export class Exchange {
 
   /** Rejects with StatementFailure. */
   send(client: PoolClient, query: DriverQuery, stage: Stage): Promise<QueryResult> {
-    const values = query.values?.map((value) => toDriverValue(client, value)) ?? []
+    const values = driverValuesOf(client, query)
     return this.roundTrip(client, values, stage, (onReply) =>
       client.query({ ...query, values, types: COLUMN_TYPES }, onReply),
     )
@@ -128,7 +130,7 @@ export class Exchange {
     stage: Stage,
     binaryColumns: BinaryColumns,
   ): Promise<DriverResult> {
-    const values = query.values?.map((value) => toDriverValue(client, value)) ?? []
+    const values = driverValuesOf(client, query)
     if (!canReadBinary(client, values)) return this.send(client, { ...query, values }, stage)
     const queries = [{ ...query, values, binaryColumns }]
     return this.roundTrip<DriverResult>(client, values, stage, (onReply) =>
@@ -138,8 +140,9 @@ export class Exchange {
 
   /** Sends queries for which `canPipeline` is true. `stage` is that of the last one. Rejects with StatementFailure. */
   sendAll(client: PoolClient, queries: readonly DriverQuery[], stage: Stage): Promise<readonly DriverResult[]> {
-    // The parameters of a pipeline are too small to extend its timeout.
-    return this.roundTrip(client, [], stage, (onReply) => sendPipeline(client, queries, COLUMN_TYPES, onReply))
+    const sent = queries.map((query) => ({ ...query, values: driverValuesOf(client, query) }))
+    const values = sent.flatMap((query) => query.values)
+    return this.roundTrip(client, values, stage, (onReply) => sendPipeline(client, sent, COLUMN_TYPES, onReply))
   }
 
   /** Sends a statement with primitive values behind the one in flight. Rejects with StatementFailure. */

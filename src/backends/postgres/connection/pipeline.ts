@@ -6,6 +6,7 @@
  */
 import type { Connection, CustomTypesConfig, FieldDef, PoolClient, Submittable } from 'pg'
 import { requestBytes } from '../../shared/transfers.ts'
+import { BinaryArray } from './binary-array.ts'
 import { type BinaryColumns, bindMessage, canReadRows, type Fields, readRows } from './binary-rows.ts'
 
 export interface DriverQuery {
@@ -32,6 +33,7 @@ export interface DriverResult {
 const PARAMETER_BYTES_MAX = 32 * 1024
 
 const isPrimitive = (value: unknown): boolean => value === null || typeof value !== 'object'
+const isField = (value: unknown): boolean => isPrimitive(value) || Buffer.isBuffer(value)
 
 /** The driver does not document these methods of its connection. Without one, statements are sent one at a time. */
 const MESSAGES = ['close', 'parse', 'bind', 'describe', 'execute', 'sync'] as const
@@ -57,13 +59,12 @@ function acceptsCustomQueries(client: PoolClient): boolean {
 }
 
 export const canReadBinary = (client: PoolClient, values: readonly unknown[]): boolean =>
-  acceptsCustomQueries(client) &&
-  canReadRows(client.connection) &&
-  values.every((value) => isPrimitive(value) || Buffer.isBuffer(value))
+  acceptsCustomQueries(client) && canReadRows(client.connection) && values.every(isField)
 
-export function canPipeline(client: PoolClient, queries: readonly DriverQuery[]): boolean {
+export function canPipeline(client: PoolClient, queries: readonly DriverQuery[], allowsAnySize = false): boolean {
   if (!acceptsCustomQueries(client)) return false
   const values = queries.flatMap((query) => query.values ?? [])
+  if (allowsAnySize) return values.every((value) => isField(value) || value instanceof BinaryArray)
   return values.every(isPrimitive) && requestBytes(values) <= PARAMETER_BYTES_MAX
 }
 

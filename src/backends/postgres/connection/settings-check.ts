@@ -56,7 +56,7 @@ function findProblems(facts: ServerFacts): readonly Problem[] {
     problems.push({ code: 'NO_FULL_PAGE_WRITES', message })
   }
   if (facts.defaultIsolation !== 'read committed') {
-    const message = `has the default isolation '${facts.defaultIsolation}', so each write needs an extra round trip to use 'read committed'; set 'default_transaction_isolation = read committed' for this role`
+    const message = `has the default isolation '${facts.defaultIsolation}', so each write needs extra statements to use 'read committed'; set 'default_transaction_isolation = read committed' for this role`
     problems.push({ code: 'ISOLATION', message })
   }
   return problems

@@ -73,10 +73,12 @@ export class StatementQueue {
     const calls = this.calls.splice(0)
     const queries = calls.map((call) => this.toQuery(call))
     if (stage === 'commit') queries.push(COMMIT)
+    // No statement has locked a row while the first one is uploaded, and only COMMIT follows it.
+    const isSingleStatement = begin.length > 0 && calls.length === 1 && stage === 'commit'
     const isPipelined =
       begin.length + queries.length > 1 &&
       calls.every(({ statement }) => statement.isOnce !== true) &&
-      canPipeline(this.client, queries)
+      canPipeline(this.client, queries, isSingleStatement)
     const results = await (isPipelined
       ? this.sendTogether(begin, queries, stage)
       : this.sendEach(begin, queries, stage))
