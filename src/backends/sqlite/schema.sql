@@ -584,6 +584,8 @@ CREATE TABLE holdfast_worker (
   id TEXT NOT NULL,
   heartbeat_at INTEGER NOT NULL,
   info TEXT NOT NULL,
+  -- The workers of one client share a connection. NULL for a worker of an earlier release.
+  connection_id TEXT,
   PRIMARY KEY (namespace_id, id)
 ) STRICT, WITHOUT ROWID;
 

@@ -4,6 +4,8 @@
  */
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
+import { DEFAULTS } from '../../core/options/config.ts'
+import { nonce } from '../../core/random.ts'
 import type { MessageType, Reply, Request } from '../protocol/index.ts'
 import { isRead, type PlannedType, plansOf } from '../sql/handlers.ts'
 import { inspectTimes } from '../sql/maintenance/clock.ts'
@@ -22,6 +24,7 @@ export interface SqliteStoreOptions extends ConnectionOptions {
 
 export class SqliteStore {
   readonly connection: Connection
+  private readonly connectionId: string
   private readonly ns: number
   private readonly clock: Clock
   /** Once set, every call fails with this error. */
@@ -38,6 +41,7 @@ export class SqliteStore {
 
   constructor(options: SqliteStoreOptions, environment: Environment) {
     this.connection = new Connection(options, environment)
+    this.connectionId = nonce(environment.random)
     this.clock = environment.clock
     try {
       this.ns = this.findOrCreateNamespace(options.namespace)
@@ -54,7 +58,15 @@ export class SqliteStore {
     if (type === 'store.maintain' || type === 'worker.heartbeat') this.checkSchemaVersion()
     if (this.fatalError !== null) throw this.fatalError
     if (type === 'store.health') return this.health(request as Request<'store.health'>)
-    return this.run(this.planOf(type, request))
+    const reply = this.run(this.planOf(type, request))
+    if (type === 'worker.heartbeat') this.countConnections(request as Request<'worker.heartbeat'>)
+    return reply
+  }
+
+  private countConnections({ workers }: Request<'worker.heartbeat'>): void {
+    const rows = workers.map(({ id }) => ({ id, connection_id: this.connectionId, live_ms: DEFAULTS.workerLiveMs }))
+    const latest = this.run(read<{ count: number }>('worker_connections', rows)).at(-1)
+    if (latest !== undefined) this.connection.connectionCount = latest.count
   }
 
   /** Stops all further calls if a later version has applied a breaking migration since the file was opened. */

@@ -6,14 +6,15 @@ import type { WatchPurpose } from './thread-messages.ts'
 const POLL_MS: Readonly<Record<WatchPurpose, number>> = { jobs: 25, finishes: 25, jobHints: 10 }
 /**
  * SQLite does not say what a commit has changed, so even a heartbeat makes every worker claim. That load would grow with
- * the square of the fleet. A pause after each wake-up limits all workers together to about 100 a second.
+ * the square of the fleet. A pause after each wake-up limits all connections together to about 100 a second.
+ * The workers of one connection wake together, so counting each of them would leave no worker awake during the pause.
  */
-const PAUSE_MS_PER_WORKER = 10
+const PAUSE_MS_PER_CONNECTION = 10
 /** Workers poll this often for cancellations on a store without wake-ups. */
 const PAUSE_MS_MAX = 1_000
 
 export interface WatchedFile {
-  readonly workerCount: number
+  readonly connectionCount: number
   /** Reports a commit since the last poll for this purpose, and returns true if there was one. */
   poll(purpose: WatchPurpose): boolean
 }
@@ -44,9 +45,9 @@ export class CommitWatch {
     this.#timerByPurpose.set(purpose, timer)
   }
 
-  /** The jitter spreads the workers over the pause, so that one of them finds a new job soon. */
+  /** The jitter spreads the connections over the pause, so that one of them finds a new job soon. */
   #pauseMs(): number {
-    const meanMs = Math.min(PAUSE_MS_MAX, (this.file.workerCount - 1) * PAUSE_MS_PER_WORKER)
+    const meanMs = Math.min(PAUSE_MS_MAX, (this.file.connectionCount - 1) * PAUSE_MS_PER_CONNECTION)
     return Math.round(meanMs * (0.5 + this.random.next()))
   }
 }

@@ -56,7 +56,7 @@ const BUSY_TIMEOUT_MS = 0
 const PAUSE_MS_MIN = 1
 const PAUSE_MS_MAX = 10
 /** The maximum grows with a large fleet, whose tries would otherwise take the CPU from the holder of the lock. */
-const PAUSE_MS_PER_WORKER = 2
+const PAUSE_MS_PER_CONNECTION = 2
 /** The WAL is truncated to this size once no reader needs the rest. */
 const LOG_BYTES_MAX = 48 * 1024 * 1024
 
@@ -68,8 +68,8 @@ export class Connection {
   readonly sql: Statements
   readonly checkpointSize: CheckpointSize
   readonly versions: { readonly sqlite: string; readonly schema: number }
-  /** The number of live workers on the file, as of this connection's last heartbeat. */
-  workerCount = 1
+  /** The number of connections that have live workers, as of this connection's last heartbeat. */
+  connectionCount = 1
   /** The device and inode of the file, or null in memory. It detects that the path now refers to a different file. */
   private readonly identity: string | null
   private isFileReplaced = false
@@ -227,7 +227,7 @@ export class Connection {
   private retryWhileBusy<T>(stage: 'open' | 'begin', run: () => T): T {
     const { clock, random, pause } = this.environment
     const startedAt = clock.monotonic()
-    const limitMs = Math.max(PAUSE_MS_MAX, this.workerCount * PAUSE_MS_PER_WORKER)
+    const limitMs = Math.max(PAUSE_MS_MAX, this.connectionCount * PAUSE_MS_PER_CONNECTION)
     for (let maxPauseMs = PAUSE_MS_MIN; ; maxPauseMs = Math.min(maxPauseMs * 2, limitMs)) {
       try {
         return run()

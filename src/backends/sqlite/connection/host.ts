@@ -28,8 +28,8 @@ export class StoreHost implements WatchedFile {
     this.store = new SqliteStore(options, environment)
   }
 
-  get workerCount(): number {
-    return this.store?.connection.workerCount ?? 1
+  get connectionCount(): number {
+    return this.store?.connection.connectionCount ?? 1
   }
 
   /** Runs calls that arrived together, and posts a reply or an error for each. */
@@ -53,7 +53,6 @@ export class StoreHost implements WatchedFile {
       results.flatMap((result, index) =>
         calls[index]?.type === type && 'reply' in result ? [result.reply as Reply<T>] : [],
       )
-    store.connection.workerCount = repliesTo('worker.heartbeat').at(-1)?.membership?.counts.live ?? this.workerCount
     const claims = repliesTo('job.ackAndClaim').flatMap(({ claimResults }) => claimResults)
     if (claims.length > 0) store.connection.checkpointSize.adaptTo(claims.flatMap(({ jobs }) => jobs))
     const hasUnknownOutcome = results.some((result) => 'error' in result && result.error.details.outcome === 'unknown')

@@ -81,6 +81,16 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
   heartbeat_at = excluded.heartbeat_at,
   info = excluded.info
 
+-- name: worker_connections (SQLite only)
+-- Records a worker's connection, and counts the connections that have live workers. A worker of an earlier release
+-- counts as one connection.
+UPDATE holdfast_worker SET connection_id = :connection_id
+WHERE namespace_id = :ns AND id = :id AND connection_id IS NOT :connection_id;
+
+SELECT count(DISTINCT coalesce(connection_id, id)) AS count
+FROM holdfast_worker
+WHERE namespace_id = :ns AND heartbeat_at > :now - :live_ms
+
 -- name: worker_list
 -- Lists the workers with a recent heartbeat, latest first. If there are none, it returns one row with only the store's
 -- time.

@@ -9,3 +9,5 @@ CREATE TABLE holdfast_retention_owner (
   expires_at INTEGER NOT NULL,
   PRIMARY KEY (namespace_id, queue, type)
 ) STRICT, WITHOUT ROWID;
+
+ALTER TABLE holdfast_worker ADD COLUMN connection_id TEXT;

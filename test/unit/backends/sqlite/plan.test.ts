@@ -95,7 +95,13 @@ const LOOK_UPS: Partial<Record<StatementName, string>> = {
 }
 
 /** Counts may group their results, and there are few workers. No other statement may sort. */
-const MAY_SORT: readonly StatementName[] = ['stats_count', 'worker_list', 'running_count_by_key', 'series_add']
+const MAY_SORT: readonly StatementName[] = [
+  'stats_count',
+  'worker_list',
+  'worker_connections',
+  'running_count_by_key',
+  'series_add',
+]
 
 function expectGoodPlans(store: SqliteStore): void {
   for (const name of STATEMENTS) {
