@@ -107,7 +107,7 @@ export class Runner {
     const autocommitQuery: Send = async (statement, ...rest) => {
       if (reads.length > 0) await deferredReads.flush()
       const result = await this.waitForLocks(statement.isLocking ? waiting : undefined, (lockMs) =>
-        this.sendAlone(lockMs, onRequest, statement, ...rest),
+        this.sendAlone(lockMs, onRequest, this.withSendTimeout(statement), ...rest),
       )
       hasWritten ||= statement.isWriting === true
       return result
@@ -147,6 +147,12 @@ export class Runner {
       // @guard postgres-reports-partial-write
       throw hasWritten && isHoldfastError(error) ? withUnknownOutcome(error) : error
     }
+  }
+
+  /** Outside a transaction, only claims lock rows and return large values. */
+  private withSendTimeout(statement: Statement): Statement {
+    if (statement.isClaiming !== true || !this.db.facts.needsSendTimeout) return statement
+    return this.statements.withSendTimeout(statement, this.db.wiring.limits.sendMs)
   }
 
   private sendAlone(

@@ -24,6 +24,7 @@ import { toPostgresName } from '../sql/steps/signal-names.ts'
 import { arrayLiteral } from './connection/array-literal.ts'
 import { BinaryArray, type Elements } from './connection/binary-array.ts'
 import type { Prepared, RowMode } from './connection/database.ts'
+import { setSendTimeout } from './connection/send-timeout.ts'
 import { TEXTS } from './texts.js'
 
 export interface Column {
@@ -112,6 +113,7 @@ export const inSchema = (text: string, schema: string): string => text.replace(S
 
 export class Statements {
   private readonly cached = new Map<StatementName, Statement>()
+  private readonly timedClaims = new Map<Statement, Statement>()
 
   constructor(readonly schema: string) {}
 
@@ -122,6 +124,21 @@ export class Statements {
       this.cached.set(name, statement)
     }
     return statement
+  }
+
+  /**
+   * Returns a variant of a claim that sets the send timeout until it commits. It does so when it reads `:worker_id`,
+   * which every claim stores in a job before it returns that job. A store always passes the same `sendMs`.
+   */
+  withSendTimeout(claim: Statement, sendMs: number): Statement {
+    let variant = this.timedClaims.get(claim)
+    if (variant === undefined) {
+      const workerId = withPositionalParameters(':worker_id', claim.args, claim.rows)
+      const carrier = `(SELECT ${workerId} WHERE ${setSendTimeout(sendMs, 'transaction')} IS NOT NULL)`
+      variant = { ...claim, text: claim.text.replaceAll(workerId, () => carrier) }
+      this.timedClaims.set(claim, variant)
+    }
+    return variant
   }
 }
 

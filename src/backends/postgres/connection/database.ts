@@ -16,6 +16,7 @@ import { Exchange, type Prepared, StatementFailure } from './exchange.ts'
 import { hasExpectedPlanMode } from './own-pool.ts'
 import { sendInOrder } from './pipeline.ts'
 import { PlanAge } from './plan-age.ts'
+import { setSendTimeout } from './send-timeout.ts'
 import type { ServerFacts } from './server-facts.ts'
 import { ServerWatch } from './server-watch.ts'
 import type { SettingsCheck } from './settings-check.ts'
@@ -30,6 +31,8 @@ export interface DatabaseFacts extends ServerFacts {
   readonly server: string
   /** Whether connections go through a transaction pooler, which rules out session settings and prepared statements. */
   readonly isPooled: boolean
+  /** Whether each claim and transaction must set the send timeout, because the sessions lack it. */
+  readonly needsSendTimeout: boolean
   /** The number of retries after a conflict. */
   readonly repeats: number
   /** The number of failovers and restarts detected. */
@@ -122,15 +125,23 @@ export class PostgresDatabase implements Database {
     this.planAge = new PlanAge(clock)
     this.beginSql = beginStatements(limits)
     this.exchange = new Exchange({ server, ownsConnections, deadlines, wiring })
-    this.serverWatch = new ServerWatch({ server, exchange: this.exchange, changes: this.changes, settings, clock })
+    this.serverWatch = new ServerWatch({
+      server,
+      exchange: this.exchange,
+      changes: this.changes,
+      settings,
+      clock,
+      sendMs: limits.sendMs,
+    })
   }
 
   get facts(): DatabaseFacts {
-    const { facts, changeCount } = this.serverWatch
+    const { facts, changeCount, needsSendTimeout } = this.serverWatch
     return {
       ...facts,
       server: this.source.server,
       isPooled: this.isPooled,
+      needsSendTimeout,
       repeats: this.repeats,
       changes: changeCount,
     }
@@ -256,9 +267,17 @@ export class PostgresDatabase implements Database {
     return new StatementQueue(client, { exchange, planAge, isPooled, clock: this.wiring.clock }, beginSql)
   }
 
+  private withLinkSettings(beginSql: readonly string[]): readonly string[] {
+    const statements = [...beginSql, ...(this.exchange.isLinkSlow ? SLOW_LINK_SQL : [])]
+    // A SELECT keeps its snapshot until the next statement has arrived, so it must not precede a large upload.
+    if (this.serverWatch.needsSendTimeout)
+      statements.splice(1, 0, `SELECT ${setSendTimeout(this.wiring.limits.sendMs, 'transaction')}`)
+    return statements
+  }
+
   private async transact<T>(run: TransactionBody<T>, isClaiming: boolean, beginSql: readonly string[]): Promise<T> {
     const client = await this.borrow(isClaiming)
-    const queue = this.queueFor(client, this.exchange.isLinkSlow ? [...beginSql, ...SLOW_LINK_SQL] : beginSql)
+    const queue = this.queueFor(client, this.withLinkSettings(beginSql))
     let failure: StatementFailure | undefined
     let isEnded = false
     const flush = async (): Promise<void> => {

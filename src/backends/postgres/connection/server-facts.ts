@@ -3,6 +3,7 @@
  */
 import type { Capabilities } from '../../capabilities.ts'
 import { unsupported } from '../../shared/connection-errors.ts'
+import { HAS_CONFIGURED_SEND_TIMEOUT, SUPPORTS_SEND_TIMEOUT, setSendTimeout } from './send-timeout.ts'
 
 export interface ServerFacts {
   readonly version: string
@@ -22,6 +23,9 @@ export interface ServerReport {
   readonly isStandby: boolean
   /** Whether the session has received Holdfast's settings, so that no other client shares it. */
   readonly isOwnSession: boolean
+  readonly supportsSendTimeout: boolean
+  /** Whether an operator has set the send timeout. Undefined if the report did not read `pg_settings`. */
+  readonly hasConfiguredSendTimeout: boolean | undefined
   /** Changes after a failover, a restart or a timeline switch. */
   readonly identity: string
   /** Changes after a failover or a recovery to an earlier time, but not after a restart. */
@@ -40,6 +44,7 @@ const SETTINGS = `current_setting('server_version') AS version,
   current_setting('synchronous_standby_names') AS synchronous_standby_names,
   current_setting('default_transaction_isolation') AS default_isolation,
   current_setting('plan_cache_mode') AS plan_cache_mode,
+  ${SUPPORTS_SEND_TIMEOUT} AS supports_send_timeout,
   current_user::text AS role,
   pg_is_in_recovery() AS is_standby,
   extract(epoch FROM pg_postmaster_start_time())::text AS started_at`
@@ -63,18 +68,25 @@ const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS
  *
  * An own session then compresses large values with LZ4, unless the server lacks it or an administrator has chosen a
  * method. A column option would need a table lock, and its dump would fail to restore on a server without LZ4.
+ * The session also gets a send timeout, under the same conditions.
  */
-const SESSION_SETUP = `is_own_session,
+export const sessionSetup = (sendMs: number): string => `is_own_session, has_configured_send_timeout,
+  CASE WHEN is_own_session AND NOT has_configured_send_timeout AND ${SUPPORTS_SEND_TIMEOUT}
+    THEN ${setSendTimeout(sendMs, 'session')} END AS send_timeout,
   CASE WHEN is_own_session AND may_use_lz4 THEN set_config('default_toast_compression', 'lz4', false) END AS compression
   FROM (
     SELECT bool_or(name = 'plan_cache_mode' AND source IN ('client', 'session')) AS is_own_session,
+      ${HAS_CONFIGURED_SEND_TIMEOUT} AS has_configured_send_timeout,
       bool_or(name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)) AS may_use_lz4
     FROM pg_catalog.pg_settings
   ) AS settings`
 
-/** The queries to try in turn, until the server permits one. Choosing LZ4 here saves each connection a round trip. */
-export const reportQueries = (hasSettings: boolean): readonly string[] =>
-  [REPORT, SHORT_REPORT].flatMap((report) => (hasSettings ? [`${report}, ${SESSION_SETUP}`, report] : [report]))
+/** Takes the place of `sessionSetup` for a session that Holdfast must not change. */
+export const SESSION_CHECK = `(SELECT ${HAS_CONFIGURED_SEND_TIMEOUT} FROM pg_catalog.pg_settings) AS has_configured_send_timeout`
+
+/** The queries to try in turn, until the server permits one. Including `sessionSql` saves a round trip. */
+export const reportQueries = (sessionSql: string | null): readonly string[] =>
+  [REPORT, SHORT_REPORT].flatMap((report) => (sessionSql === null ? [report] : [`${report}, ${sessionSql}`, report]))
 
 /** Parses the row of a report. Non-text columns are already decoded by `exchange.ts`. */
 export function readReport(row: unknown): ServerReport {
@@ -84,6 +96,8 @@ export function readReport(row: unknown): ServerReport {
     versionNumber: Number(text('version_number')),
     isStandby: fields.is_standby === true,
     isOwnSession: fields.is_own_session === true,
+    supportsSendTimeout: fields.supports_send_timeout === true,
+    hasConfiguredSendTimeout: fields.has_configured_send_timeout as boolean | undefined,
     identity: ['system_id', 'timeline', 'started_at', 'statistics_since'].map(text).join(' '),
     history: ['system_id', 'timeline'].map(text).join(' '),
     facts: {

@@ -8,7 +8,15 @@ import type { Clock } from '../../../core/clock.ts'
 import type { Changes } from '../../shared/server-changes.ts'
 import { sqlStateOf } from './errors.ts'
 import { type Exchange, StatementFailure } from './exchange.ts'
-import { checkServer, readReport, reportQueries, type ServerFacts, type ServerReport } from './server-facts.ts'
+import {
+  checkServer,
+  readReport,
+  reportQueries,
+  SESSION_CHECK,
+  type ServerFacts,
+  type ServerReport,
+  sessionSetup,
+} from './server-facts.ts'
 import type { SettingsCheck } from './settings-check.ts'
 
 /** The recheck interval behind a pooler, which can silently route an existing connection to another server. */
@@ -34,6 +42,7 @@ export interface ServerWatchOptions {
   readonly changes: Changes
   readonly settings: SettingsCheck
   readonly clock: Clock
+  readonly sendMs: number
 }
 
 export class ServerWatch {
@@ -42,6 +51,7 @@ export class ServerWatch {
   private reportedAt = 0
   private readonly rejectedQueries = new Set<string>()
   private isCrashSuspected = false
+  private hasConfiguredSendTimeout = false
   private changesSeen = 0
 
   constructor(private readonly options: ServerWatchOptions) {}
@@ -52,6 +62,10 @@ export class ServerWatch {
 
   get hasOwnSessions(): boolean {
     return this.report?.isOwnSession === true
+  }
+
+  get needsSendTimeout(): boolean {
+    return this.report?.supportsSendTimeout === true && !this.hasOwnSessions && !this.hasConfiguredSendTimeout
   }
 
   /** The number of failovers and restarts detected. */
@@ -81,22 +95,26 @@ export class ServerWatch {
    * `hasSettings` says whether Holdfast may configure the session.
    */
   async identify(client: PoolClient, hasSettings: boolean): Promise<'primary' | 'standby'> {
-    const report = readReport((await this.queryReport(client, hasSettings)).rows[0])
+    // Reading `pg_settings` is too slow for the periodic checks behind a pooler.
+    const check = this.reports.has(client) ? null : SESSION_CHECK
+    const queries = reportQueries(hasSettings ? sessionSetup(this.options.sendMs) : check)
+    const report = readReport((await this.queryReport(client, queries)).rows[0])
     checkServer(report, this.options.server)
     if (report.isStandby) return 'standby'
+    this.hasConfiguredSendTimeout = report.hasConfiguredSendTimeout ?? this.hasConfiguredSendTimeout
     this.reports.set(client, this.accept(report))
     return 'primary'
   }
 
-  private async queryReport(client: PoolClient, hasSettings: boolean): Promise<QueryResult> {
-    const [query = '', fallback] = reportQueries(hasSettings).filter((each) => !this.rejectedQueries.has(each))
+  private async queryReport(client: PoolClient, queries: readonly string[]): Promise<QueryResult> {
+    const [query = '', fallback] = queries.filter((each) => !this.rejectedQueries.has(each))
     try {
       return await this.options.exchange.command(client, query, 'transaction')
     } catch (thrown) {
       const isRejected = thrown instanceof StatementFailure && NO_FULL_REPORT.has(sqlStateOf(thrown.classified.error))
       if (!isRejected || fallback === undefined) throw thrown
       this.rejectedQueries.add(query)
-      return this.queryReport(client, hasSettings)
+      return this.queryReport(client, queries)
     }
   }
 

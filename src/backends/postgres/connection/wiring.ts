@@ -15,6 +15,8 @@ export interface Limits {
   readonly statementMs: number
   readonly lockMs: number
   readonly idleMs: number
+  /** How long the server waits for a client that reads nothing of a reply (see `send-timeout.ts`). */
+  readonly sendMs: number
   /** How long a batch waits for a row lock before it skips the items that need the row. */
   readonly skipMs: number
   /** How long such an item stays out of later batches, unless a retry succeeds. */
@@ -28,12 +30,13 @@ export interface Limits {
   readonly repeatMs: number
 }
 
-/** Together, these stay below the engine's timeout for a store call. */
+/** Together, the waits of a running client stay below the engine's timeout for a store call. */
 export const LIMITS: Limits = {
   connectMs: 3000,
   statementMs: 4000,
   lockMs: 2000,
   idleMs: 5000,
+  sendMs: 10_000,
   skipMs: 500,
   rememberSkippedMs: 30_000,
   answerMs: 5000,
@@ -42,8 +45,8 @@ export const LIMITS: Limits = {
 
 /**
  * Builds the SQL that begins a transaction. It sets the timeouts, because connections from the application's pool or
- * through a pooler lack them. Otherwise a stalled process could hold its locks indefinitely and block a queue that has
- * limits.
+ * through a pooler lack them. They release the locks of a process that stalls between two statements. None of them acts
+ * while the server is blocked in sending a reply, which needs the timeout of `send-timeout.ts`.
  */
 export const beginStatements = ({ statementMs, lockMs, idleMs }: Limits): readonly string[] => [
   'BEGIN ISOLATION LEVEL READ COMMITTED',

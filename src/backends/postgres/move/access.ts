@@ -16,7 +16,7 @@ import type { Runner } from '../runner.ts'
 import { GUARDED_TABLES, guardsSql, PASS_GUARDS } from './guards.ts'
 import { type MoveState, Session } from './session.ts'
 
-const LIMITS = { statementMs: 120_000, answerMs: 125_000, idleMs: 30_000, lockMs: 60_000 }
+const LIMITS = { statementMs: 120_000, answerMs: 125_000, idleMs: 30_000, sendMs: 120_000, lockMs: 60_000 }
 /** The statistics describe neither a target that is being filled, nor a source that has just received a backlog. */
 const SETTINGS = `SELECT set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),
   set_config('jit', 'off', true), set_config('plan_cache_mode', 'force_custom_plan', true)`
