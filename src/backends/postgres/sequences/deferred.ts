@@ -4,7 +4,7 @@
  */
 
 import type { JobId } from '../../../core/job.ts'
-import { atomically, byQueue, type Plan, read } from '../../sql/plan.ts'
+import { atomically, byQueue, defer, type Plan, read } from '../../sql/plan.ts'
 import { advanceSequences } from '../../sql/sequences/sequences.ts'
 import { skipLocked } from '../../sql/skip-locked.ts'
 
@@ -17,9 +17,11 @@ export function* advanceDeferred(queues: readonly string[]): Plan<readonly JobId
   return parts.flatMap(({ value }) => value)
 }
 
-function advanceIn(queues: readonly string[]): Plan<readonly JobId[]> {
+function* advanceIn(queues: readonly string[]): Plan<readonly JobId[]> {
   const pages = byQueue(queues, { limit: DEFERRED_PER_QUEUE_MAX })
-  return atomically(function* () {
-    return yield* advanceSequences(yield* read<{ queue: string; sequence: string }>('sequence_take_deferred', pages))
+  const heads = yield* atomically(function* () {
+    const sequences = yield* read<{ queue: string; sequence: string }>('sequence_take_deferred', pages)
+    return yield* defer(advanceSequences(sequences))
   })
+  return yield* heads
 }

@@ -11,7 +11,7 @@ import type { Waits } from '../dependencies/release.ts'
 import { createdAs, enqueueRow } from '../jobs/enqueue-row.ts'
 import { type FoundRow, readState, writeObject } from '../jobs/row.ts'
 import { isForTopic } from '../limits/enqueue-rate.ts'
-import { atomically, byId, change, groupBy, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, byId, change, defer, groupBy, type Plan, type Row, read, write } from '../plan.ts'
 import { type Key, type KeyRow, keyName } from './key.ts'
 import { releaseFollowUps, saveKeys, toKeys } from './stored-keys.ts'
 
@@ -73,12 +73,11 @@ function* lockKeys(keyedJobs: readonly KeyedJob[], skipsLocked: boolean): Plan<R
     owner_id: group[0]?.job.id,
     replaces: group.some(({ rule }) => rule.kind === 'debounce') ? 1 : 0,
   }))
-  const busyKeys = yield* read<{ name: string }>('deduplication_lock', rows, {
-    wait_ms: skipsLocked ? LOCK_WAIT_MS : null,
-  })
-  const busyNames = new Set(busyKeys.map(({ name }) => name))
-  const lockedRows = rows.filter(({ name }) => !busyNames.has(name))
-  const keys = yield* toKeys(yield* read<KeyRow>('deduplication_find', lockedRows))
+  const wait_ms = skipsLocked ? LOCK_WAIT_MS : null
+  const busyKeys = yield* defer(read<{ name: string }>('deduplication_lock', rows, { wait_ms }))
+  const keyRows = yield* read<KeyRow>('deduplication_find', rows)
+  const busyNames = new Set((yield* busyKeys).map(({ name }) => name))
+  const keys = yield* toKeys(keyRows.filter(({ name }) => !busyNames.has(name)))
   return new Map(keys.map((key) => [key.row.name, key]))
 }
 
@@ -131,7 +130,7 @@ function* createJobs(
   const inserted = new Map(jobsToInsert.map(({ id }, index) => [id, outcomes[index]]))
   for (const [id, { key, holder }] of newHolders) if (inserted.get(id)?.outcome !== 'created') key.withdraw(holder)
   const followUps = keys.flatMap(({ followUp }) => (followUp?.isNew === true ? (followUp.job ?? []) : []))
-  yield* change('child_block', followUps.map(followUpRow))
+  yield* defer(change('child_block', followUps.map(followUpRow)))
   const refusedJobs: JobDefinition[] = []
   const results = jobs.map((job): EnqueueResult => {
     const result = decidedResults.get(job.id) ?? inserted.get(job.id)
@@ -143,6 +142,6 @@ function* createJobs(
     return { ...insertResult, id: job.id }
   })
   for (const [queue, { length: count }] of groupBy(refusedJobs, (job) => job.queue))
-    yield* change('throttle_add', [{ queue, reason: 'ENQUEUE_RATE_EXCEEDED', count }])
+    yield* defer(change('throttle_add', [{ queue, reason: 'ENQUEUE_RATE_EXCEEDED', count }]))
   return results
 }

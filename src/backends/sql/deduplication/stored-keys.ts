@@ -8,7 +8,7 @@
 import { isTerminal, type JobDefinition, type JobId } from '../../../core/job.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { type FoundRow, type JobRow, readObject, readState, type StoredDeduplication } from '../jobs/row.ts'
-import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
+import { atomically, byId, change, defer, type Plan, type Row, read } from '../plan.ts'
 import { Key, type KeyRow, keyName, replacedIn } from './key.ts'
 
 const findKeys = (names: readonly string[]): Plan<readonly KeyRow[]> =>
@@ -28,7 +28,7 @@ export function* toKeys(rows: readonly KeyRow[]): Plan<readonly Key[]> {
 export function* releaseFollowUps(keys: readonly Key[]): Plan<readonly JobId[]> {
   const ids = keys.flatMap(({ released }) => released ?? [])
   const releases = ids.map((id) => ({ id, delay_ms: null }))
-  yield* change('child_release', releases)
+  yield* defer(change('child_release', releases))
   return ids
 }
 
@@ -42,13 +42,13 @@ export function* saveKeys(keys: readonly Key[]): Plan<void> {
     if (row === null) freeRows.push({ name: key.row.name })
     else if (Object.entries(row).some(([column, value]) => storedRow[column] !== value)) changedRows.push(row)
   }
-  yield* change('deduplication_set', changedRows)
-  yield* change('deduplication_drop', freeRows)
+  yield* defer(change('deduplication_set', changedRows))
+  yield* defer(change('deduplication_drop', freeRows))
 }
 
 /** Removes finished jobs from locked keys. Returns the released follow-ups. */
-function* updateKeys(names: readonly string[]): Plan<readonly JobId[]> {
-  const keys = yield* toKeys(yield* findKeys(names))
+function* updateKeys(rows: readonly KeyRow[]): Plan<readonly JobId[]> {
+  const keys = yield* toKeys(rows)
   const released = yield* releaseFollowUps(keys)
   yield* saveKeys(keys)
   return released
@@ -76,9 +76,10 @@ function keysHeldBy({ id, queue, type, deduplication }: KeyedJobRow): readonly s
 export function* freeKeys(jobs: readonly KeyedJobRow[]): Plan<FreedKeys> {
   const keyNames = [...new Set(jobs.flatMap(keysHeldBy))]
   const keyRows = keyNames.map((name) => ({ name }))
-  const rows = yield* read<{ name: string }>('deduplication_try_lock', keyRows)
-  const deferredNames = new Set(rows.map(({ name }) => name))
-  const released = yield* updateKeys(keyNames.filter((name) => !deferredNames.has(name)))
+  const busyKeys = yield* defer(read<{ name: string }>('deduplication_try_lock', keyRows))
+  const rows = yield* findKeys(keyNames)
+  const deferredNames = new Set((yield* busyKeys).map(({ name }) => name))
+  const released = yield* updateKeys(rows.filter(({ name }) => !deferredNames.has(name)))
   return { released, hasDeferred: deferredNames.size > 0 }
 }
 
@@ -107,7 +108,8 @@ export function* releaseDeferred(): Plan<readonly JobId[]> {
 function* updateDeferredKeys(): Plan<readonly JobId[] | null> {
   const rows = yield* read<DeferredRow>('deduplication_take_deferred', [{ limit: DEFERRED_PER_ROUND_MAX }])
   if (rows.length === 0) return null
-  return yield* updateKeys([...new Set(rows.flatMap(({ name, is_locked }) => (is_locked === 1 ? name : [])))])
+  const names = new Set(rows.flatMap(({ name, is_locked }) => (is_locked === 1 ? name : [])))
+  return yield* updateKeys(yield* findKeys([...names]))
 }
 
 interface DeferredRow {

@@ -18,7 +18,7 @@ import {
 import { FINISH_DEFAULTS, type JobFinish } from '../jobs/finish.ts'
 import { writeObject } from '../jobs/row.ts'
 import { withOwnerAges } from '../maintenance/retention-owners.ts'
-import { atomically, byId, change, type Plan, type Row, read } from '../plan.ts'
+import { atomically, byId, change, defer, type Plan, type Row, read } from '../plan.ts'
 import { resultsUnlessLocked } from '../skip-locked.ts'
 import { finishJobs } from './parent.ts'
 import { type ChildRow, parseWaits, type Waits } from './release.ts'
@@ -71,9 +71,9 @@ function* notifyAll(
   const childrenWith = (outcome: NotificationOutcome): readonly Child[] =>
     waitingChildren.filter((child) => child.outcome === outcome)
   const stillWaiting = childrenWith('blocked').flatMap((child) => child.changedRows)
-  yield* change('child_set', stillWaiting)
+  yield* defer(change('child_set', stillWaiting))
   const releases = childrenWith('released').map(({ row, waits }) => ({ id: row.id, delay_ms: waits.delayMs }))
-  yield* change('child_release', releases)
+  yield* defer(change('child_release', releases))
   const finishes = yield* withOwnerAges(
     waitingChildren.flatMap(({ finish: jobFinish }) => jobFinish ?? []),
     ({ to }) => (to === 'dlq' ? 'dead' : 'cancelled'),

@@ -150,9 +150,9 @@ interface PollingChildRow {
 function* duePolls(limit: number): Plan<Reply<'dependency.due'>['polls']> {
   const rows = yield* read<PollingChildRow>('child_poll', [{ limit }])
   const waiting = rows.filter(({ is_waiting }) => is_waiting === 1)
-  yield* change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id)))
+  yield* defer(change('child_drop', byId(rows.filter(({ is_waiting }) => is_waiting === 0).map(({ id }) => id))))
   const nextPolls = waiting.map(({ id, polls }) => ({ id, in_ms: pollBackoff(polls + 1) }))
-  yield* change('child_defer', nextPolls)
+  yield* defer(change('child_defer', nextPolls))
   return waiting.map(({ id, waits }) => ({ child: id, parents: parseBlockingParents(waits, id) }))
 }
 
@@ -168,7 +168,7 @@ function* expiringParents(limit: number): Plan<Reply<'dependency.due'>['expiring
   const pages = rows.map(({ id }) => ({ id, after: '', limit: CHILDREN_MAX }))
   const dependencies = yield* read<Dependency>('dependency_list', pages)
   const nextChecks = rows.map(({ id, checks }) => ({ id, in_ms: pollBackoff(checks) }))
-  yield* change('parent_defer', nextChecks)
+  yield* defer(change('parent_defer', nextChecks))
   const children = childrenByParent(dependencies)
   return rows.map(({ id, finished_ago_ms }) => ({
     parent: id,

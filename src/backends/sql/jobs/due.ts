@@ -6,7 +6,7 @@ import { DEADLINE_FAILURE } from '../../rules.ts'
 import { deadRetentionIn, queueOf } from '../../shared/retention.ts'
 import { finishJobs } from '../dependencies/parent.ts'
 import { withOwnerAges } from '../maintenance/retention-owners.ts'
-import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, defer, type Plan, read } from '../plan.ts'
 import { idOf, skipLocked } from '../skip-locked.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import type { FoundRow } from './row.ts'
@@ -46,7 +46,11 @@ const listExpired = ({ queues, limit }: ExpiryScan): Plan<readonly Pick<FoundRow
 
 function* finishExpired(scan: ExpiryScan, ids: ReadonlySet<JobId>): Plan<readonly JobId[]> {
   const { keepDead } = scan
+  const targets = [...ids].map((id) => ({ id, retentionMs: deadRetentionIn(keepDead, queueOf(id)) }))
+  // The ages are read in the round trip that locks the jobs.
+  const ages = yield* defer(withOwnerAges(targets, () => 'dead'))
   const rows = (yield* listExpired(scan)).filter(({ id }) => ids.has(id))
+  const retentions = new Map((yield* ages).map(({ id, retentionMs }) => [id, retentionMs]))
   const finishes = rows.map(
     ({ id, state, token }): JobFinish => ({
       ...FINISH_DEFAULTS,
@@ -54,11 +58,11 @@ function* finishExpired(scan: ExpiryScan, ids: ReadonlySet<JobId>): Plan<readonl
       from: state,
       token,
       to: 'dlq',
-      retentionMs: deadRetentionIn(keepDead, queueOf(id)),
+      retentionMs: retentions.get(id) ?? null,
       failureIfNone: DEADLINE_FAILURE,
       dlqCode: DEADLINE_FAILURE.code,
     }),
   )
-  const { written } = yield* finishJobs(yield* withOwnerAges(finishes, () => 'dead'))
+  const { written } = yield* finishJobs(finishes)
   return rows.filter((_, index) => written[index] === true).map(({ id }) => id)
 }

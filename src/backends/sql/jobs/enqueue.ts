@@ -34,12 +34,13 @@ export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false }
   if (order === undefined && !jobs.some(isSequenced)) return { results: yield* enqueueBatch(request, isAdmitted) }
   const enqueueNew = (newJobs: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> =>
     enqueueBatch({ ...request, jobs: newJobs }, isAdmitted)
-  return yield* atomically(function* () {
+  const joined = yield* atomically(function* () {
     // The lookup frees the idempotency keys of deleted jobs, so that one insert can store the whole batch in order.
     if (jobs.length > 1) yield* findExisting(jobs.filter(({ idempotencyKey }) => idempotencyKey !== null))
     const results = yield* order ? enqueueOnce(jobs, order, { enqueue: enqueueNew, findExisting }) : enqueueNew(jobs)
-    return { results: yield* joinSequences(jobs, results) }
+    return yield* joinSequences(jobs, results)
   })
+  return { results: yield* joined }
 }
 
 function* enqueueBatch(request: Request<'job.enqueue'>, isAdmitted: boolean): Plan<readonly EnqueueResult[]> {

@@ -76,7 +76,7 @@ function* applyDecisions(decisions: readonly ReapDecision[]): Plan<AppliedAcks> 
     .map(({ id, token }) => ({ id, token }))
   const clearedTokens = yield* write('lease_clear_token', tokens)
   // A job that the reaper dead-lettered or cancelled has moved to the archive, together with its token.
-  yield* change('archive_clear_token', unwrittenItems(tokens, clearedTokens))
+  yield* defer(change('archive_clear_token', unwrittenItems(tokens, clearedTokens)))
   return applied
 }
 

@@ -13,7 +13,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { PolicyChange, QueueLimits, QueuePolicy, QueueUsage, Reply, Request } from '../../protocol/index.ts'
 import { pauseAfter } from '../../shared/key-flow.ts'
 import { applyLimitChange, bucketUnder, FULL_BUCKET, isLimited, limitsClaims } from '../../shared/limits.ts'
-import { atomically, byQueue, change, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, defer, type Plan, read } from '../plan.ts'
 import { skipLocked } from '../skip-locked.ts'
 import { type IndexKeys, KEYS_PER_BATCH, readKeyStatus } from './keys/key-status.ts'
 import {
@@ -47,7 +47,7 @@ export function* policy(
 ): Plan<Reply<'queue.policy'>> {
   if (changes.length > 0) {
     yield* atomically(function* () {
-      if (fence !== null) yield* fence()
+      if (fence !== null) yield* defer(fence())
       for (const policyChange of changes) yield* changeQueue(policyChange)
     })
   }
@@ -88,8 +88,9 @@ function toPolicy({ queue, row, rateRow }: PolicyRows): QueuePolicy {
 
 function* changeQueue(requested: PolicyChange): Plan<void> {
   const { queue } = requested
-  const [row] = yield* read<QueueRow>('queue_lock', [{ queue }])
+  const locking = yield* defer(read<QueueRow>('queue_lock', [{ queue }]))
   const [rateRow] = yield* read<EnqueueRateRow>('enqueue_limiter_lock', [{ queue }])
+  const [row] = yield* locking
   const before = storedLimits(row, rateRow)
   const pauseState = yield* pauseStateAfter(row, requested)
   const after = { queue, ...pauseState, ...applyLimitChange(before, requested) }
@@ -97,9 +98,9 @@ function* changeQueue(requested: PolicyChange): Plan<void> {
   yield* saveEnqueueRow(rateRow, before, after)
   // These two settings decide in which order and when concurrency keys are served, so claims must revisit every key.
   if (before.fair !== after.fair || !isDeepStrictEqual(before.ratePerKey, after.ratePerKey))
-    yield* change('queue_rescan', [{ queue }])
+    yield* defer(change('queue_rescan', [{ queue }]))
   const hasLostLastLimit = isLimited(before) && !isLimited(after)
-  if (hasLostLastLimit && !(yield* isAnyParked(queue))) yield* change('throttle_drop', [{ queue }])
+  if (hasLostLastLimit && !(yield* isAnyParked(queue))) yield* defer(change('throttle_drop', [{ queue }]))
 }
 
 /** Returns whether the queue has per-key state or parked jobs, both of which can outlast its last limit. */
@@ -116,8 +117,8 @@ function* saveClaimRow(row: QueueRow | undefined, before: QueueLimits, after: Qu
   const needsLimitedClaim = limitsClaims(after) || after.fair === true || hasClaimState
   if (after.paused || needsLimitedClaim) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
-    yield* change('queue_set', [{ ...queueRow(after, bucket), limited: Number(needsLimitedClaim) }])
-  } else if (row !== undefined) yield* change('queue_drop', [{ queue }])
+    yield* defer(change('queue_set', [{ ...queueRow(after, bucket), limited: Number(needsLimitedClaim) }]))
+  } else if (row !== undefined) yield* defer(change('queue_drop', [{ queue }]))
 }
 
 /** Saves the enqueue rate limit, and whether the queue is fair. A topic stores these in its own row, which stays. */
@@ -126,9 +127,11 @@ function* saveEnqueueRow(row: EnqueueRateRow | undefined, before: QueueLimits, a
   const isTopic = row !== undefined && row.partitions !== null
   if (rate !== null || isTopic || fair) {
     const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.enqueueRate, rate, storedBucket(row))
-    yield* change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)])
-    if (before.fair !== after.fair) yield* change('enqueue_limiter_set_fair', [{ queue, fair: Number(fair) }])
-  } else if (row !== undefined) yield* change('enqueue_limiter_drop', [{ queue }])
+    yield* defer(
+      change(isTopic ? 'topic_set_enqueue_rate' : 'enqueue_limiter_set', [enqueueRateRow(queue, rate, bucket)]),
+    )
+    if (before.fair !== after.fair) yield* defer(change('enqueue_limiter_set_fair', [{ queue, fair: Number(fair) }]))
+  } else if (row !== undefined) yield* defer(change('enqueue_limiter_drop', [{ queue }]))
 }
 
 /** Returns whether the queue is paused after the change, with the details if there are any. */

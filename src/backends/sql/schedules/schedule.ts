@@ -16,7 +16,7 @@ import type {
 import { batchesOf, filterSchedules } from '../../shared/schedule-requests.ts'
 import { enqueue } from '../jobs/enqueue.ts'
 import { readPayload } from '../jobs/row.ts'
-import { atomically, byId, change, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, byId, change, defer, type Plan, type Row, read, write } from '../plan.ts'
 import { idOf, resultsUnlessLocked } from '../skip-locked.ts'
 
 export function* changeSchedules({ changes, skipLocked }: Request<'schedule.change'>): Plan<Reply<'schedule.change'>> {
@@ -50,7 +50,7 @@ function* applyChanges(changes: readonly ScheduleChange[]): Plan<readonly Schedu
   const isAlreadyApplied = (update: ScheduleChange): boolean => revisionOf(update) === (update.to?.revision ?? null)
   const applicable = changes.filter((update) => !isAlreadyApplied(update) && revisionOf(update) === update.from)
   const mayEnqueue = applicable.some(({ jobs = [] }) => jobs.length > 0)
-  if (mayEnqueue) yield* change('savepoint_set', [{}])
+  if (mayEnqueue) yield* defer(change('savepoint_set', [{}]))
   const written = new Set(yield* writeAll(applicable))
   const jobs = [...written].flatMap((update) => update.jobs ?? [])
   const areAccepted = jobs.length === 0 ? true : yield* enqueueAll(jobs)
@@ -69,8 +69,8 @@ function* writeAll(changes: readonly ScheduleChange[]): Plan<readonly ScheduleCh
   const inserts = changes.filter(({ from }) => from === null)
   const updates = changes.filter(({ from }) => from !== null)
   const added = yield* write('schedule_add', scheduleRows(inserts))
-  yield* change('schedule_set', scheduleRows(updates))
-  yield* change('schedule_remove', byId(updates.filter(({ to }) => to === null).map(({ id }) => id)))
+  yield* defer(change('schedule_set', scheduleRows(updates)))
+  yield* defer(change('schedule_remove', byId(updates.filter(({ to }) => to === null).map(({ id }) => id))))
   return [...inserts.filter((_, index) => added.written[index] === true), ...updates]
 }
 

@@ -7,7 +7,7 @@
 import type { JobId } from '../../../core/job.ts'
 import { holdsSequence } from '../../../core/origin.ts'
 import type { JobFinish } from '../jobs/finish.ts'
-import { change, type Plan, type Row, read } from '../plan.ts'
+import { change, defer, type Plan, type Row, read } from '../plan.ts'
 
 export interface Hold {
   readonly queue: string
@@ -40,10 +40,12 @@ function asksForHold(metadata: string | null): boolean {
 }
 
 export function* addHolds(holds: readonly Hold[], sequences: readonly Row[]): Plan<void> {
-  yield* read('sequence_lock', sequences)
-  yield* change(
-    'sequence_set_hold',
-    holds.map(({ queue, sequence: key, id }) => ({ queue, key, held_by: id })),
+  yield* defer(read('sequence_lock', sequences))
+  yield* defer(
+    change(
+      'sequence_set_hold',
+      holds.map(({ queue, sequence: key, id }) => ({ queue, key, held_by: id })),
+    ),
   )
 }
 
@@ -56,9 +58,11 @@ export function* endHolds<Candidate extends Hold>(
   const nameOf = ({ queue, sequence, id }: Hold): string => `${queue}\n${id}\n${sequence}`
   const current = new Set((yield* read<Hold>('sequence_lock', sequences)).map(nameOf))
   const ended = candidates.filter((hold) => current.delete(nameOf(hold)))
-  yield* change(
-    'sequence_set_hold',
-    ended.map(({ queue, sequence: key }) => ({ queue, key, held_by: null })),
+  yield* defer(
+    change(
+      'sequence_set_hold',
+      ended.map(({ queue, sequence: key }) => ({ queue, key, held_by: null })),
+    ),
   )
   return ended
 }

@@ -6,7 +6,7 @@ import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult, SendOrder } from '../../protocol/index.ts'
 import { findKeyHolders } from '../deduplication/stored-keys.ts'
 import { isForTopic, type Results } from '../limits/enqueue-rate.ts'
-import { byQueue, change, type Plan, read } from '../plan.ts'
+import { byQueue, change, defer, type Plan, read } from '../plan.ts'
 import { listTopics } from '../topics/topic.ts'
 
 /** The functions of `enqueue.ts` that enqueue new jobs and look up existing ones. */
@@ -35,7 +35,7 @@ export function* enqueueOnce(
   })
   const receipts = [...lastNumbers].map(([queue, number]) => ({ queue, sender: order.sender, number }))
   // @guard sql-enqueue-stores-receipt
-  yield* change('enqueue_receipt_set', receipts)
+  yield* defer(change('enqueue_receipt_set', receipts))
   return results
 }
 

@@ -56,14 +56,17 @@ export function* releaseHolds(holds: readonly Hold[]): Plan<readonly JobId[]> {
 
 /** Places these jobs before the other waiting jobs of their sequences, in this order. */
 export function* moveToFront(jobs: readonly (SequenceMember & { readonly id: JobId })[]): Plan<void> {
-  yield* change('sequence_move', jobs.map(({ id, queue, sequence: key }) => ({ id, queue, key })).reverse())
+  yield* defer(change('sequence_move', jobs.map(({ id, queue, sequence: key }) => ({ id, queue, key })).reverse()))
 }
 
-/** Ends an enqueue, whose results still report every new job of a sequence as `waiting`. Returns the final results. */
+/**
+ * Ends an enqueue, whose results still report every new job of a sequence as `waiting`. The final results are deferred,
+ * so that the sequences are locked in the round trip of COMMIT.
+ */
 export function* joinSequences(
   jobs: readonly JobDefinition[],
   results: readonly EnqueueResult[],
-): Plan<readonly EnqueueResult[]> {
+): Plan<Plan<readonly EnqueueResult[]>> {
   const created = jobs.filter((_, index) => results[index]?.outcome === 'created')
   const sequences = bySequence(created)
   const replays = created.flatMap(({ id, queue, sequence, replayOf }) =>
@@ -71,8 +74,15 @@ export function* joinSequences(
   )
   const replaced = yield* endHolds(replays, sequences)
   yield* moveToFront(replaced.map((hold) => ({ ...hold, id: hold.replayId })))
-  const heads = yield* read<HeadRow>(replaced.length > 0 ? 'sequence_advance' : 'sequence_join', sequences)
-  const headStates = new Map(heads.map(({ id, state }) => [id, state]))
+  const heads = yield* defer(read<HeadRow>(replaced.length > 0 ? 'sequence_advance' : 'sequence_join', sequences))
+  return withHeadStates(results, heads)
+}
+
+function* withHeadStates(
+  results: readonly EnqueueResult[],
+  heads: Plan<readonly HeadRow[]>,
+): Plan<readonly EnqueueResult[]> {
+  const headStates = new Map((yield* heads).map(({ id, state }) => [id, state]))
   return results.map((result) =>
     'state' in result ? { ...result, state: headStates.get(result.id) ?? result.state } : result,
   )

@@ -1,12 +1,12 @@
 /** Applies the acks with which the heads of sequences let other jobs run first (see `sequence-messages.ts`). */
 import { type YieldAck, yieldOrder } from '../../rules.ts'
 import { type FinishResult, type RelatedRow, releasedJobsEntry } from '../dependencies/parent.ts'
-import { atomically, type Plan, type Row, read, write, writtenItems } from '../plan.ts'
+import { atomically, defer, type Plan, type Row, read, write, writtenItems } from '../plan.ts'
 import { advanceSequences, moveToFront } from './sequences.ts'
 
 /** `toRow` returns the parameters of a plain `job_release`. */
-export function yieldHeads(acks: readonly YieldAck[], toRow: (ack: YieldAck) => Row): Plan<FinishResult> {
-  return atomically(function* () {
+export function* yieldHeads(acks: readonly YieldAck[], toRow: (ack: YieldAck) => Row): Plan<FinishResult> {
+  const { outcome, heads } = yield* atomically(function* () {
     const requests = acks.flatMap((ack) => yieldOrder(ack).map((id) => ({ id, token: ack.token, has_effects: 0 })))
     const locked = yield* read<RelatedRow>('parent_find', requests)
     const members = new Map(locked.filter(({ sequence }) => sequence !== null).map((row) => [row.id, row]))
@@ -21,6 +21,7 @@ export function yieldHeads(acks: readonly YieldAck[], toRow: (ack: YieldAck) => 
     const outcome = yield* write('job_release', releases)
     const moved = writtenItems(acks, outcome).flatMap(frontOf)
     yield* moveToFront(moved)
-    return { ...outcome, finishedParents: releasedJobsEntry(acks[0]?.id ?? '', yield* advanceSequences(moved)) }
+    return { outcome, heads: yield* defer(advanceSequences(moved)) }
   })
+  return { ...outcome, finishedParents: releasedJobsEntry(acks[0]?.id ?? '', yield* heads) }
 }

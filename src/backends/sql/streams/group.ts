@@ -3,7 +3,7 @@
 import { FEED, type GroupChange, type Reply, type Request, type StreamGroup } from '../../protocol/index.ts'
 import { changeGroup, positionOf, type StoredPosition } from '../../shared/group-changes.ts'
 import { feedPruning, PruneCounter } from '../../shared/stream-pruning.ts'
-import { atomically, change, type Plan, type Row, read, write } from '../plan.ts'
+import { atomically, change, defer, type Plan, type Row, read, write } from '../plan.ts'
 import { listParts, listPartsWithOffsets, type PartRow, type StreamRow } from './partition.ts'
 
 export interface GroupRow {
@@ -128,18 +128,19 @@ function* changeLocked({ stream, group: name, changes }: GroupRequest): Plan<Gro
   const [locked] = yield* read<StreamRow>('stream_lock', [{ stream }])
   if (locked === undefined) return { outcomes: changes.map(() => 'unknown'), positions: [] }
   const { stream_id, now } = locked
-  const rows = (yield* read<GroupRow>('group_lock', [{ stream_id, name }])).map(toStoredPosition)
+  const groupRows = yield* defer(read<GroupRow>('group_lock', [{ stream_id, name }]))
   const partitions = (yield* listParts([stream_id])).map(({ first, last }) => ({ first, end: last }))
+  const rows = (yield* groupRows).map(toStoredPosition)
   const storedPositions = rows.length === 0 ? null : rows
   const { outcomes, positions } = changeGroup(storedPositions, changes, { partitions, now })
   const isDropped = storedPositions !== null && changes.some(({ kind }) => kind === 'drop')
-  if (isDropped) yield* change('group_drop', [{ stream_id, name }])
+  if (isDropped) yield* defer(change('group_drop', [{ stream_id, name }]))
   const changedRows = (positions ?? []).flatMap((position, partition) =>
     isDropped || position !== storedPositions?.[partition]
       ? [positionRow(position, { stream_id, name, partition })]
       : [],
   )
-  yield* change('group_set', changedRows)
+  yield* defer(change('group_set', changedRows))
   return { outcomes, positions: (positions ?? []).map((position) => positionOf(position, now)) }
 }
 
@@ -166,8 +167,9 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
   const pruning = new PruneCounter(request)
   const [locked] = yield* read<StreamRow>('stream_lock', [{ stream: request.stream }])
   if (locked === undefined) return pruning.reply
-  const groups = yield* readGroups([locked.stream_id])
+  const readingGroups = yield* defer(readGroups([locked.stream_id]))
   const parts = yield* listParts([locked.stream_id])
+  const groups = yield* readingGroups
   const retainedFrom = yield* firstRecentOffsets(parts, request)
   const expired = parts.flatMap(({ partition_id, partition, first, last }) => {
     const offsets = groups.map(({ name, positions }) => ({ group: name, offset: positions[partition]?.offset ?? 0 }))
@@ -175,9 +177,9 @@ function* pruneLocked(request: Request<'stream.prune'>): Plan<Reply<'stream.prun
     const count = pruning.take({ ...bounds, groups: offsets })
     return count === 0 ? [] : [{ partition_id, first, until: first + count }]
   })
-  yield* change('event_drop', expired)
+  yield* defer(change('event_drop', expired))
   const newFirstOffsets = expired.map(({ partition_id, until }) => ({ partition_id, first: until }))
-  yield* change('partition_set_first_offset', newFirstOffsets)
+  yield* defer(change('partition_set_first_offset', newFirstOffsets))
   return pruning.reply
 }
 

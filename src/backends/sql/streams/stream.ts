@@ -2,7 +2,7 @@
 import type { EventPage, EventRead, Reply, Request, StoredEvent, Stream, StreamChange } from '../../protocol/index.ts'
 import { readPayload } from '../jobs/row.ts'
 import type { Fence } from '../limits/policy.ts'
-import { atomically, change, type Plan, read } from '../plan.ts'
+import { atomically, change, defer, type Plan, read } from '../plan.ts'
 import { readGroups } from './group.ts'
 import { assignOffsets, listParts, listPartsWithOffsets, type StreamRow } from './partition.ts'
 
@@ -56,8 +56,8 @@ function* configureFeed({ stream, isFeedEnabled = false, reportsAllChanges }: St
   if (reportedAllChanges && !wantsAllChanges) yield* change('feed_set_all_changes', [{ stream, has_all_changes: 0 }])
   if ((stored !== undefined) !== isFeedEnabled)
     yield* atomically(function* () {
-      if (fence !== null) yield* fence()
-      return yield* change('feed_set_enabled', [{ stream, is_feed_enabled: isFeedEnabled ? 1 : 0 }])
+      if (fence !== null) yield* defer(fence())
+      yield* defer(change('feed_set_enabled', [{ stream, is_feed_enabled: isFeedEnabled ? 1 : 0 }]))
     })
   if (wantsAllChanges && !reportedAllChanges) yield* change('feed_set_all_changes', [{ stream, has_all_changes: 1 }])
 }
@@ -113,8 +113,8 @@ function* deleteLocked({ stream, limit }: Request<'stream.delete'>): Plan<Reply<
   const { stream_id } = locked
   // The offsets do not change. The write locks the partitions, which waits for running publishes and blocks new ones.
   const firstOffsets = (yield* listParts([stream_id])).map(({ partition_id, first }) => ({ partition_id, first }))
-  yield* change('partition_set_first_offset', firstOffsets)
+  yield* defer(change('partition_set_first_offset', firstOffsets))
   if ((yield* change('publish_receipt_drop', [{ stream_id, limit }])) === limit) return { more: true }
-  yield* change('stream_drop', [{ stream_id }])
+  yield* defer(change('stream_drop', [{ stream_id }]))
   return { more: false }
 }

@@ -6,7 +6,7 @@ import { isTerminal } from '../../../core/job.ts'
 import type { PartitionBacklog, Reply, Request, Topic, TopicChange } from '../../protocol/index.ts'
 import { readState } from '../jobs/row.ts'
 import type { EnqueueRateRow } from '../limits/policy-row.ts'
-import { atomically, change, type Plan, read } from '../plan.ts'
+import { atomically, change, defer, type Plan, read } from '../plan.ts'
 import { type HeadRow, readHeads } from './heads.ts'
 import {
   isLate,
@@ -18,10 +18,13 @@ import {
 } from './partition-queue.ts'
 
 export function* describeTopics({ changes, backlogs }: Request<'topic.describe'>): Plan<Reply<'topic.describe'>> {
-  for (const topicChange of changes)
+  const known = yield* listTopics()
+  // Every process registers its topics when it starts, which must not lock a topic that exists.
+  const needed = changes.filter(({ kind, topic }) => kind !== 'register' || !known.some(({ queue }) => queue === topic))
+  for (const topicChange of needed)
     yield* atomically(() => (topicChange.kind === 'register' ? register(topicChange) : repartition(topicChange)))
   const topics: Topic[] = []
-  for (const topic of yield* listTopics())
+  for (const topic of needed.length === 0 ? known : yield* listTopics())
     topics.push(yield* describe(topic, backlogs === null || backlogs.includes(topic.queue)))
   return { topics }
 }
@@ -43,9 +46,9 @@ function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
     { queues_json: JSON.stringify([queue]), limit: 1 },
   ])
   if (counts.some(({ state, jobs }) => jobs > 0 && state !== 'replayed' && !isTerminal(readState(state, queue)))) return
-  yield* change('topic_add', [{ queue, partitions }])
+  yield* defer(change('topic_add', [{ queue, partitions }]))
   // Closes the queue to jobs that are not addressed to a topic.
-  yield* change('topic_close', [{ queue }])
+  yield* defer(change('topic_close', [{ queue }]))
 }
 
 /** Changes the partition count, unless jobs from before the previous repartition remain. */
@@ -54,7 +57,7 @@ function* repartition({ topic: queue, partitions }: TopicChange): Plan<void> {
   if (topic === null || topic.partitions === partitions) return
   if ((yield* nonEmptyPartitionQueues(queue)).some(({ partition_queue }) => isOld(topic, partition_queue))) return
   const newLayout = { partitions_before: topic.partitions, first_partition_queue: nextFirstPartitionQueue(topic) }
-  yield* change('topic_set', [{ queue, partitions, ...newLayout }])
+  yield* defer(change('topic_set', [{ queue, partitions, ...newLayout }]))
 }
 
 interface PartitionQueueRow {

@@ -26,9 +26,9 @@ const nameOf = (): string => `schedule-${randomBytes(6).toString('hex')}`
 const isOfTick = (piece: Buffer): boolean =>
   isQuery(piece) && !piece.includes(preparedName(NOTIFY)) && !piece.includes('DISCARD PLANS')
 
-/** The seven requests of a tick. The last one is the COMMIT. */
+/** The five requests of a tick. The last one is the COMMIT. */
 const PLACES: readonly Place[] = [
-  ...[1, 2, 3, 4, 5, 6].map((nth) => ({ nth, counts: isOfTick })),
+  ...[1, 2, 3, 4].map((nth) => ({ nth, counts: isOfTick })),
   { nth: 1, counts: isQueryOf('COMMIT\0') },
 ]
 
