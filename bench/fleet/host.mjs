@@ -3,8 +3,8 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-function startMember(options, onRun) {
-  const child = fork(new URL('./member.mjs', import.meta.url), [JSON.stringify(options)], { execArgv: [] })
+function startMember(options, onRun, program = new URL('./member.mjs', import.meta.url)) {
+  const child = fork(program, [JSON.stringify(options)], { execArgv: [] })
   const exited = once(child, 'exit')
   const replies = []
   child.on('message', ({ id, runs }) => {

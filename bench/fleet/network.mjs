@@ -63,28 +63,31 @@ export class Network {
   calls = 0
   bytes = 0
   connections = 0
+  /** The added milliseconds. Lowering them while clients are connected would reorder their requests. */
+  rtt = 0
   #proxies = []
 
   /** Clients connect to the `url` of the result. */
   static async open(server, rtt = 0) {
     const network = new Network()
-    const ports = await Promise.all((server.nodes ?? [server]).map(({ url }) => network.#listen(url, rtt)))
+    network.rtt = rtt
+    const ports = await Promise.all((server.nodes ?? [server]).map(({ url }) => network.#listen(url)))
     if (server.nodes !== undefined) await announce(server.nodes, ports)
     network.url = server.url.replace(/127\.0\.0\.1:\d+/g, () => `${HOST}:${ports.shift()}`)
     return network
   }
 
-  async #listen(url, rtt) {
-    const proxy = createServer({ noDelay: true }, (client) => this.#forward(client, url, rtt)).listen(0, HOST)
+  async #listen(url) {
+    const proxy = createServer({ noDelay: true }, (client) => this.#forward(client, url)).listen(0, HOST)
     this.#proxies.push(proxy)
     await once(proxy, 'listening')
     return proxy.address().port
   }
 
-  #forward(client, url, rtt) {
+  #forward(client, url) {
     const store = connect({ host: HOST, port: Number(new URL(url).port), noDelay: true })
     const countRequests = requestCounter(url, this)
-    const afterDelay = (action) => (rtt === 0 ? action() : setTimeout(action, rtt))
+    const afterDelay = (action) => (this.rtt === 0 ? action() : setTimeout(action, this.rtt))
     this.connections += 1
     client.on('data', (chunk) => {
       countRequests(chunk)

@@ -15,7 +15,8 @@ export function graphile(settingsFor) {
     const utils = await makeWorkerUtils({ preset: { worker } })
     return {
       add: (input) => utils.addJob('noop', input),
-      addMany: (inputs) => utils.addJobs(inputs.map((payload) => ({ identifier: 'noop', payload }))),
+      addMany: (inputs, queueNameOf) =>
+        utils.addJobs(inputs.map((payload) => ({ identifier: 'noop', payload, queueName: queueNameOf?.(payload) }))),
       waiting: () => count(utils),
       work: async (slots, handler) => work({ ...worker, ...settingsFor(slots), concurrentJobs: slots }, handler),
       close: () => utils.release(),
