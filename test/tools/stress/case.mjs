@@ -96,7 +96,7 @@ export async function runCase({ store, workers, jobs }, { entry, seed }) {
   await server.stop()
   process.off('exit', removeFolder)
   removeFolder()
-  const broken = check({ store, stored, strays, runs, acks, takes })
+  const broken = check({ stored, strays, runs, acks, takes })
   if (fleet.exits.length > 0) broken.push({ rule: 'exit', violations: fleet.exits })
   if (fleet.kills === 0) broken.push({ rule: 'faults', violations: ['no worker was killed'] })
   const completed = stored.filter((job) => job?.state === 'completed').length

@@ -64,16 +64,13 @@ function* concurrency({ finalRuns, limits }) {
 }
 
 /** A rate limits claims, and a handler can start any time later. This rule therefore needs the stored start times. */
-function* rate({ store, stored, finalRuns, limits: { perSecond, burst } }) {
-  // A claim on PostgreSQL takes its tokens a few statements before it stores the start time. Claims run one at a time,
-  // so a period can contain the starts of one claim whose tokens belong to the time before it.
-  const allowed = store === 'postgres' ? 2 * burst : burst
+function* rate({ stored, finalRuns, limits: { perSecond, burst } }) {
   const starts = ofKind('rated', finalRuns).map(({ number }) => stored[number].startedAt)
   // Times are counted in thousandths of a token, because fractions of a millisecond would be rounded.
   let refilledAt = 0
   for (const at of starts.sort((one, other) => one - other)) {
     refilledAt = Math.max(refilledAt, at * perSecond) + 1_000
-    if (refilledAt - at * perSecond > allowed * 1_000) yield `a job started at ${at} without a token`
+    if (refilledAt - at * perSecond > burst * 1_000) yield `a job started at ${at} without a token`
   }
 }
 
