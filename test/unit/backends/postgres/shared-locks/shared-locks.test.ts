@@ -21,8 +21,8 @@ const REMAINING: Readonly<Record<string, Readonly<Record<string, LockCounts>>>> 
     'queue.policy: resume': { 'TABLE queue_policy': 1 },
     'queue.policy: limits': { 'TABLE queue_policy': 2 },
     'queue.policy: no limits': { 'TABLE queue_policy': 3 },
-    'queue.policy: fair': { 'TABLE queue_policy': 1, job: 7, key_state: 2, queue_policy: 10 },
-    'key.change: first': { 'TABLE queue_policy': 7, key_state: 1 },
+    'queue.policy: fair': { 'TABLE queue_policy': 1 },
+    'key.change: first': { 'TABLE queue_policy': 4 },
   },
   'An operator changes a key or a topic, and TypeScript computes the new state': {
     'key.change: later': { queue_policy: 4 },
