@@ -107,7 +107,7 @@ export class PostgresBackend implements Backend {
   }
   private readonly plans: Planned
   private readonly earlyNotifications: EarlyNotifications
-  private readonly limitedQueues = new LimitedQueues()
+  private readonly limitedQueues = new LimitedQueues((queue) => this.parts.wake.hasOnlyPeersIn(queue))
   /** Shared by concurrent calls, so that health probes cannot use up the pool while a table is locked. */
   private inspection: Promise<StoreCondition> | null = null
   private readonly moveConnections: { close(): Promise<void> }[] = []

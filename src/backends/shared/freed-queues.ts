@@ -17,6 +17,9 @@ const NONE: ReadonlySet<string> = new Set()
 const queuesOf = (jobs: readonly { readonly id: JobId }[]): ReadonlySet<string> =>
   jobs.length === 0 ? NONE : new Set(jobs.map(({ id }) => queueOf(id)))
 
+const countIn = (queue: string, jobs: readonly { readonly id: JobId }[]): number =>
+  jobs.filter(({ id }) => queueOf(id) === queue).length
+
 /**
  * Returns the queues in which the call may have ended an attempt or given up partitions. The result includes queues
  * without limits, which the caller may filter out.
@@ -95,8 +98,6 @@ function topicsToHandOver(
 ): readonly string[] {
   if (acks.length === 0 || claims.every(({ sharedTopics }) => sharedTopics === undefined)) return []
   const claimed = claimResults.flatMap(({ jobs }) => jobs)
-  const countIn = (topic: string, jobs: readonly { readonly id: JobId }[]): number =>
-    jobs.filter(({ id }) => queueOf(id) === topic).length
   const sharedTopicNames = new Set(claims.flatMap(({ sharedTopics = [] }) => sharedTopics))
   // A worker with a free slot claims or steals the next job itself, unless only another worker has its handler.
   const [claim] = claims
@@ -113,6 +114,9 @@ function topicsToHandOver(
 export class LimitedQueues {
   private readonly withLimits = new Set<string>()
 
+  /** `sharesBacklog` is true if all workers of a queue can run the same jobs, and are told while it has a backlog. */
+  constructor(private readonly sharesBacklog: (queue: string) => boolean = () => false) {}
+
   /** Returns the queues whose idle workers should be woken after this call. */
   freedBy<T extends MessageType>(type: T, request: Request<T>, reply: Reply<T>): readonly string[] {
     // Forced cancellations, expired leases and stopping topic workers are rare, so their queues are not filtered.
@@ -127,8 +131,13 @@ export class LimitedQueues {
     // If a limit of the whole queue stopped the claim that followed the acks, it would stop other workers too.
     const throttles = reply.claimResults.flatMap(({ throttled = [] }) => throttled)
     const blocked = throttles.flatMap(({ queue, reason }) => (reason === 'KEY_LIMIT_EXCEEDED' ? [] : queue))
+    // A claim that refills every freed slot leaves no new room for other workers.
+    const isRefilled = (queue: string): boolean =>
+      request.claims[0]?.omitsHandlers !== true &&
+      reply.claimResults.some(({ jobs, more }) => more && countIn(queue, jobs) >= countIn(queue, request.acks)) &&
+      this.sharesBacklog(queue)
     const limitedQueues = [...queuesOf(request.acks)].filter(
-      (queue) => this.withLimits.has(queue) && !blocked.includes(queue),
+      (queue) => this.withLimits.has(queue) && !blocked.includes(queue) && !isRefilled(queue),
     )
     return [...handedOver, ...limitedQueues]
   }

@@ -177,6 +177,13 @@ export class Wake {
     this.options.notifier?.notify(queue)
   }
 
+  /** True if the queue is no topic, and all its other workers are peers of the one worker in this process. */
+  hasOnlyPeersIn(queue: string): boolean {
+    const mark = markOf(queue)
+    const workers = [...this.subscribers].filter(({ queues }) => queues.has(mark))
+    return !this.topics.has(queue) && workers.length === 1 && workers[0]?.group?.othersIn(queue)?.length === 0
+  }
+
   /** Called when a claim left ready jobs that other workers can take. */
   jobsLeft(queue: string): void {
     const { clock, notifier } = this.options
