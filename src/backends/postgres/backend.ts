@@ -46,6 +46,7 @@ import { renewLeases } from './jobs/lease/renew.ts'
 import { lockHolders } from './jobs/lock-holders.ts'
 import { runUpdates } from './jobs/update.ts'
 import { indexKeys } from './limits/keys/index-keys.ts'
+import { changeNamedLimit } from './limits/named/change.ts'
 import { archiveKeyStatus, replayIndexStatus } from './maintenance/archive-key.ts'
 import { missingRights, partitionPublications } from './maintenance/health-checks.ts'
 import { Maintenance } from './maintenance/maintenance.ts'
@@ -123,6 +124,7 @@ export class PostgresBackend implements Backend {
       fence,
       indexKeys,
       publish: publishing(clock),
+      changeNamedLimit,
       clock,
     })
     this.plans = {

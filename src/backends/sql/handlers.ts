@@ -22,7 +22,7 @@ import { logs, updateJobs } from './jobs/update.ts'
 import { readDemand } from './limits/demand.ts'
 import { changeKeys } from './limits/keys/key-change.ts'
 import { listKeys } from './limits/keys/key-list.ts'
-import { changeNamedLimit, listNamedLimits } from './limits/named-limits.ts'
+import { listNamedLimits } from './limits/named-limits.ts'
 import { type PolicyDialect, policy } from './limits/policy.ts'
 import { restrictions } from './limits/usage.ts'
 import { liveOutput } from './live-output/chunks.ts'
@@ -49,6 +49,7 @@ export type Planned = { readonly [T in PlannedType]: (request: Request<T>) => Pl
 export interface Dialect extends PolicyDialect {
   ackAndClaim(request: Request<'job.ackAndClaim'>): Plan<Reply<'job.ackAndClaim'>>
   publish(request: Request<'stream.publish'>): Plan<Reply<'stream.publish'>>
+  changeNamedLimit(request: Request<'limit.change'>): Plan<Reply<'limit.change'>>
   /**
    * Blocks other connections from claiming or finishing jobs until the transaction ends, so that they see its changes
    * afterwards. Null if the dialect already runs one writer at a time.
@@ -58,7 +59,7 @@ export interface Dialect extends PolicyDialect {
 }
 
 export function plansOf(dialect: Dialect): Planned {
-  const { ackAndClaim, publish, fence, clock } = dialect
+  const { ackAndClaim, publish, changeNamedLimit, fence, clock } = dialect
   const trim = createTrim()
   return {
     'job.enqueue': (request) => enqueue(request),

@@ -2,6 +2,7 @@
  * Implements the backend protocol synchronously on one connection, for one namespace. `handle` must run inside a
  * transaction. `call` opens one for a single message, and `group-commit.ts` opens one for many.
  */
+
 import type { Clock } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -14,6 +15,7 @@ import { Connection, type ConnectionOptions, type Environment, logBytes } from '
 import { storeError } from './connection/errors.ts'
 import { ackAndClaimAt } from './jobs/claim/claim.ts'
 import { indexKeys } from './limits/key-index.ts'
+import { changeNamedLimit } from './limits/named-limits.ts'
 import { fileCondition } from './maintenance/file-condition.ts'
 import { pendingMigrations } from './migrate.ts'
 import { publish } from './streams/publish.ts'
@@ -34,6 +36,7 @@ export class SqliteStore {
   private readonly plans = plansOf({
     ackAndClaim: ackAndClaimAt(() => this.now),
     publish,
+    changeNamedLimit,
     fence: null,
     indexKeys,
     clock: { monotonic: () => this.clock.monotonic() },
