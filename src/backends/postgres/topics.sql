@@ -76,7 +76,7 @@ input AS MATERIALIZED (
   FROM clock, :input_rows
   JOIN holdfast.topic AS topic ON topic.namespace_id = :ns AND topic.queue = input.queue
   -- A topic with an enqueue rate limit accepts only admitted jobs.
-  WHERE input.admitted <> 0 OR topic.rate_limit = 0
+  WHERE (input.admitted <> 0 OR topic.rate_limit = 0) AND @has_enqueue_token
 ),
 -- Takes the idempotency keys of the jobs whose id is free. The sorted order prevents deadlocks.
 reserved_idempotency_keys AS (

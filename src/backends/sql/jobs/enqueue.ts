@@ -5,7 +5,14 @@ import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
 import { deduplicate, isDeduplicated } from '../deduplication/deduplicate.ts'
 import { childBlockRow, isWaiting } from '../dependencies/child.ts'
 import { registerChildren } from '../dependencies/parent.ts'
-import { admit, isForTopic, type Results, type Stored } from '../limits/enqueue-rate.ts'
+import {
+  type Admission,
+  admit,
+  admitStepByStep,
+  isForTopic,
+  type Results,
+  type Stored,
+} from '../limits/enqueue-rate.ts'
 import {
   atomically,
   byId,
@@ -28,12 +35,21 @@ import { corrupt, readState } from './row.ts'
 /** How often an enqueue is retried because the job that had its idempotency key disappeared. */
 const TRIES_MAX = 10
 
-/** `isAdmitted` bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
-export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false } = {}): Plan<Reply<'job.enqueue'>> {
+interface RateOptions {
+  /** Bypasses the enqueue rate limit. An enqueue inside the caller's transaction sets it. */
+  readonly isAdmitted: boolean
+  readonly admission: Admission
+}
+
+export function* enqueue(
+  request: Request<'job.enqueue'>,
+  { isAdmitted = false, admission = admitStepByStep }: Partial<RateOptions> = {},
+): Plan<Reply<'job.enqueue'>> {
   const { jobs, order } = request
-  if (order === undefined && !jobs.some(isSequenced)) return { results: yield* enqueueBatch(request, isAdmitted) }
+  const rate = { isAdmitted, admission }
+  if (order === undefined && !jobs.some(isSequenced)) return { results: yield* enqueueBatch(request, rate) }
   const enqueueNew = (newJobs: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> =>
-    enqueueBatch({ ...request, jobs: newJobs }, isAdmitted)
+    enqueueBatch({ ...request, jobs: newJobs }, rate)
   const joined = yield* atomically(function* () {
     // The lookup frees the idempotency keys of deleted jobs, so that one insert can store the whole batch in order.
     if (jobs.length > 1) yield* findExisting(jobs.filter(({ idempotencyKey }) => idempotencyKey !== null))
@@ -43,9 +59,9 @@ export function* enqueue(request: Request<'job.enqueue'>, { isAdmitted = false }
   return { results: yield* joined }
 }
 
-function* enqueueBatch(request: Request<'job.enqueue'>, isAdmitted: boolean): Plan<readonly EnqueueResult[]> {
+function* enqueueBatch(request: Request<'job.enqueue'>, rate: RateOptions): Plan<readonly EnqueueResult[]> {
   const { jobs, resend, skipLocked: skipsLocked = false } = request
-  const options = { mayBeResend: resend !== false, isAdmitted, triesLeft: TRIES_MAX }
+  const options = { ...rate, mayBeResend: resend !== false, triesLeft: TRIES_MAX }
   const insert = (batch: readonly JobDefinition[]): Plan<readonly EnqueueResult[]> => enqueueInOrder(batch, options)
   const run: typeof insert = jobs.some(isDeduplicated)
     ? (batch) => deduplicate(batch, { mayBeResend: options.mayBeResend, skipsLocked, insert })
@@ -57,9 +73,8 @@ function* enqueueBatch(request: Request<'job.enqueue'>, isAdmitted: boolean): Pl
   return results
 }
 
-interface EnqueueOptions {
+interface EnqueueOptions extends RateOptions {
   readonly mayBeResend: boolean
-  readonly isAdmitted: boolean
   readonly triesLeft: number
 }
 
@@ -69,7 +84,7 @@ function* enqueueInOrder(jobs: readonly JobDefinition[], options: EnqueueOptions
 }
 
 function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): Plan<Results> {
-  const { mayBeResend, isAdmitted, triesLeft } = options
+  const { mayBeResend, isAdmitted, admission, triesLeft } = options
   const results = new Map<JobDefinition, EnqueueResult>()
   const addResults = (more: Results): void => {
     for (const [job, result] of more) results.set(job, result)
@@ -83,7 +98,8 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
   // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `storeJobs`).
   const jobsToAdmit = notInserted.filter((job) => !results.has(job))
   if (jobsToAdmit.some(isSequenced)) requireNotOvertaken(jobs, results)
-  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store: storeJobs, findExisting, mayBeResend }))
+  if (jobsToAdmit.length > 0)
+    addResults(yield* admit(jobsToAdmit, { store: storeJobs, findExisting, mayBeResend }, admission))
   // The job that had the idempotency key may have finished and been deleted between two steps.
   const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job) && job.idempotencyKey !== null)
   if (jobsWithFreedKeys.length > 0 && triesLeft > 0)
@@ -111,11 +127,14 @@ export const hasRelations = ({ after, children, steps }: JobDefinition): boolean
  */
 function* storeWithRelations(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
   const stored = yield* insertJobs(jobs, isAdmitted)
-  const created = jobs.filter((job) => stored.created.has(job))
+  yield* storeRelations(jobs.filter((job) => stored.created.has(job)))
+  return stored
+}
+
+export function* storeRelations(created: readonly JobDefinition[]): Plan<void> {
   yield* defer(change('child_block', created.filter(isWaiting).map(childBlockRow)))
   yield* continueSources(created)
   yield* registerChildren(created)
-  return stored
 }
 
 function* insertJobs(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<Stored> {
@@ -145,7 +164,7 @@ function* insertWith(
 }
 
 /** Returns the parameters of `topic_enqueue`. */
-function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
+export function topicRow(job: JobDefinition, isAdmitted: boolean): Row {
   return { ...enqueueRow(job, isAdmitted), key_hash: job.keyHash, position: job.position ?? null }
 }
 

@@ -20,11 +20,14 @@ export interface Stored {
 export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== undefined
 
 /** The functions of `enqueue.ts` that insert new jobs and look up existing ones. */
-interface EnqueueSteps {
+export interface EnqueueSteps {
   store(jobs: readonly JobDefinition[], options: { readonly isAdmitted: boolean }): Plan<Stored>
   findExisting(jobs: readonly JobDefinition[]): Plan<Results>
   readonly mayBeResend: boolean
 }
+
+/** Locks the limiters of these jobs' queues, and stores the jobs for which they have tokens. */
+export type Admission = (jobs: readonly JobDefinition[], steps: EnqueueSteps) => Plan<Results>
 
 /** A limiter that another session keeps locked admits nothing. The producer should try again after this time. */
 const LOCKED_RETRY_MS = 1_000
@@ -33,8 +36,8 @@ const LOCKED_RETRY_MS = 1_000
  * Stores as many jobs as the limits allow, and refuses the rest. A job may get no result if the job that had its
  * idempotency key has just been deleted. The caller then retries it.
  */
-export function* admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Results> {
-  const plan = (some: readonly JobDefinition[]): Plan<Results> => admitAll(some, steps)
+export function* admit(jobs: readonly JobDefinition[], steps: EnqueueSteps, admission: Admission): Plan<Results> {
+  const plan = (some: readonly JobDefinition[]): Plan<Results> => admission(some, steps)
   const { parts, locked } = yield* skipLocked({
     task: 'enqueue',
     items: jobs,
@@ -47,7 +50,7 @@ export function* admit(jobs: readonly JobDefinition[], steps: EnqueueSteps): Pla
   return results
 }
 
-function admitAll(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Results> {
+export function admitStepByStep(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Results> {
   return atomically(function* () {
     const results = new Map<JobDefinition, EnqueueResult>()
     const queues = [...new Set(jobs.map(({ queue }) => queue))].sort()
@@ -61,32 +64,45 @@ function admitAll(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Res
   })
 }
 
-/** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
-function* admitToQueue(
+/** Returns the results that do not depend on the rate. */
+export function resultsWithoutRate(
   limiterRow: EnqueueRateRow | undefined,
-  requested: readonly JobDefinition[],
-  { store, findExisting, mayBeResend }: EnqueueSteps,
-): Plan<Results> {
+  jobs: readonly JobDefinition[],
+  mayBeResend: boolean,
+): Results {
   const isTopic = (limiterRow?.partitions ?? null) !== null
-  const jobs = requested.filter((job) => isForTopic(job) === isTopic)
   const results = new Map<JobDefinition, EnqueueResult>()
-  for (const job of requested)
+  for (const job of jobs) {
     if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
-  if (jobs.length === 0) return results
-  if (limiterRow === undefined) {
     // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
     // created the job, which has since run and been deleted.
-    const finishedJobs = mayBeResend ? jobs.filter(({ idempotencyKey }) => idempotencyKey === null) : []
-    for (const job of finishedJobs) results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
-    return results
+    else if (limiterRow === undefined && mayBeResend && job.idempotencyKey === null)
+      results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
   }
+  return results
+}
+
+/** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
+export function withDistinctKeys(jobs: readonly JobDefinition[]): readonly JobDefinition[] {
   const keys = new Set<string>()
-  const distinctJobs = jobs.filter(({ idempotencyKey }) => {
+  return jobs.filter(({ idempotencyKey }) => {
     if (idempotencyKey === null) return true
     const isFirst = !keys.has(idempotencyKey)
     keys.add(idempotencyKey)
     return isFirst
   })
+}
+
+function* admitToQueue(
+  limiterRow: EnqueueRateRow | undefined,
+  requested: readonly JobDefinition[],
+  { store, findExisting, mayBeResend }: EnqueueSteps,
+): Plan<Results> {
+  const results = new Map(resultsWithoutRate(limiterRow, requested, mayBeResend))
+  const jobs = requested.filter((job) => !results.has(job))
+  if (limiterRow === undefined || jobs.length === 0) return results
+  const isTopic = limiterRow.partitions !== null
+  const distinctJobs = withDistinctKeys(jobs)
   const rate = storedEnqueueRate(limiterRow)
   let bucket = storedBucket(limiterRow)
   const tokens = rate === null ? distinctJobs.length : tokensAt(rate, bucket, limiterRow.now)

@@ -1,7 +1,8 @@
 -- Inserting jobs, and their idempotency keys.
 --
 -- The parameters are the fields in job-fields.ts. `key` is the idempotency key. A job runs at `run_at`, or else after
--- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit.
+-- `delay_ms`. `admitted` is 1 if the job has already passed its queue's enqueue rate limit, and 2 if it needs one of
+-- the tokens that its transaction has counted (see limits/enqueue-rate.sql).
 --
 -- A queue has a row in `enqueue_limiter` if it has an enqueue rate limit, is a topic (ordered by partition)
 -- or is fair (serves its concurrency keys in turn). Jobs with the same `sequence` key run one at a time.
@@ -36,7 +37,7 @@ accepted AS MATERIALIZED (
     WHERE limiter.namespace_id = :ns
       AND limiter.queue = input.queue
       AND ((input.admitted = 0 AND limiter.rate_limit > 0) OR limiter.topic)
-  )
+  ) AND @has_enqueue_token
 ),
 -- Step 2: take the idempotency keys, except for jobs that a resent call has already inserted.
 reserved_idempotency_keys AS (

@@ -11,6 +11,7 @@ import { createdAs, enqueueRow } from '../../../sql/jobs/enqueue-row.ts'
 import { type Plan, read } from '../../../sql/plan.ts'
 import type { OnRequest } from '../../connection/database.ts'
 import { sqlStateOf } from '../../connection/errors.ts'
+import { admitInOneRoundTrip } from '../../limits/enqueue-rate.ts'
 import type { Runner } from '../../runner.ts'
 
 type Enqueue = Request<'job.enqueue'>
@@ -18,6 +19,7 @@ type Enqueued = Reply<'job.enqueue'>
 
 const INVALID_TEXT_REPRESENTATION = '22P02'
 const UNIQUE_VIOLATION = '23505'
+const OPTIONS = { admission: admitInOneRoundTrip }
 
 export async function runEnqueue(runner: Runner, request: Enqueue, onRequest?: OnRequest): Promise<Enqueued> {
   if (request.resend !== false || !areUniform(request.jobs)) return runSharedPlan(runner, request, onRequest)
@@ -40,11 +42,11 @@ export async function runEnqueue(runner: Runner, request: Enqueue, onRequest?: O
 async function runSharedPlan(runner: Runner, request: Enqueue, onRequest?: OnRequest): Promise<Enqueued> {
   const isAtomic = request.resend !== false
   try {
-    return await runner.run(() => enqueue(request), isAtomic, request.lockWaitMs, onRequest)
+    return await runner.run(() => enqueue(request, OPTIONS), isAtomic, request.lockWaitMs, onRequest)
   } catch (error) {
     const withBytePayloads = isInvalidJson(error) ? invalidJsonAsBytes(request) : null
     if (withBytePayloads === null) throw error
-    return runner.run(() => enqueue(withBytePayloads), isAtomic, request.lockWaitMs, onRequest)
+    return runner.run(() => enqueue(withBytePayloads, OPTIONS), isAtomic, request.lockWaitMs, onRequest)
   }
 }
 
