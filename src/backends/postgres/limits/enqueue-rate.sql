@@ -91,6 +91,6 @@ throttled AS (
 )
 SELECT
   i, id, state,
-  (SELECT greatest(1, holdfast.bucket_wait_ms(rate_limit, rate_per_ms, rate_limit, debt))::bigint FROM charge) AS wait_ms
+  (SELECT greatest(1, holdfast.bucket_wait_ms(rate_limit, rate_per_ms, rate_limit, debt)) FROM charge) AS wait_ms
 FROM outcome
 WHERE NOT is_new

@@ -137,7 +137,9 @@ BEGIN
         woken := woken || wake.entries;
         wake_count := wake_count + cardinality(wake.entries);
         IF ticket IS NULL AND change ? 'waiter' THEN
-          ticket := holdfast.limit_place(in_ns, in_id, list, groups, change -> 'waiter', change @> '{"isUrgent": true}');
+          ticket := holdfast.limit_place(
+            in_ns, in_id, list, groups, change -> 'waiter', change @> '{"isUrgent": true}'
+          );
           is_active := true;
         END IF;
         ticket := ticket || jsonb_build_object('cost', units, 'epoch', coalesce(change -> 'epoch', '0'));
@@ -145,7 +147,8 @@ BEGIN
           -- A resent take finds the ticket that its first try has renewed.
           FOREACH listed IN ARRAY ARRAY[change -> 'ticket', ticket] LOOP
             removal := holdfast.limit_remove(
-              in_ns, in_id, groups, listed, change ->> 'job', CASE WHEN units <= room THEN 'fits' ELSE 'full' END, now_ms
+              in_ns, in_id, groups, listed, change ->> 'job',
+              CASE WHEN units <= room THEN 'fits' ELSE 'full' END, now_ms
             );
             groups := removal.groups;
             woken := array_remove(woken, removal.woken_entry);

@@ -90,7 +90,8 @@ BEGIN
     gone_count := cardinality(array_positions(gone, grp -> 'id'));
     IF grp -> 'waiting' <> '0' AND (gone_count > 0 OR is_due) THEN
       FOREACH entry IN ARRAY holdfast.limit_entries(in_ns, in_id, 'q', grp, least(batch, 1 + 4 * gone_count)) LOOP
-        notices := notices || jsonb_build_array(CASE WHEN is_idle AND gone_count = 0 THEN 'idle' ELSE 'front' END, entry);
+        notices := notices
+          || jsonb_build_array(CASE WHEN is_idle AND gone_count = 0 THEN 'idle' ELSE 'front' END, entry);
       END LOOP;
     END IF;
     IF grp -> 'waiting' <> '0' OR grp -> 'woken' <> '0' THEN groups := groups || grp; END IF;
@@ -111,7 +112,8 @@ DECLARE
   grp jsonb;
 BEGIN
   FOREACH grp IN ARRAY groups LOOP
-    IF grp -> 'waiting' <> '0' AND (front IS NULL OR grp -> 'next' < front -> 'next' OR grp -> 'id' = front -> 'id') THEN
+    IF grp -> 'waiting' <> '0' AND (front IS NULL OR grp -> 'next' < front -> 'next' OR grp -> 'id' = front -> 'id')
+    THEN
       due_at := least(
         due_at, holdfast.limit_free_at(windows, defined, open_at, held + holdfast.limit_need(grp, capacity), 1)
       );

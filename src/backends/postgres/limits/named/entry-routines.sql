@@ -37,7 +37,7 @@ END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.limit_parse_entry TO PUBLIC;
 
--- Reads the first entries of a group. Starting at the group's bound skips the deleted rows that an old snapshot retains.
+-- Reads the first entries of a group. Starting at its bound skips the deleted rows that an old snapshot retains.
 CREATE OR REPLACE FUNCTION holdfast.limit_entries(in_ns integer, in_id text, section text, grp jsonb, max_count integer)
 RETURNS text[] LANGUAGE plpgsql AS $body$
 DECLARE
