@@ -6,6 +6,7 @@ import type { TimerHandle, Timers } from '../../../core/clock.ts'
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EnqueueResult, MessageType, Reply, Request } from '../../protocol/index.ts'
 import { queuesWithRemovedJobs } from '../../shared/freed-queues.ts'
+import { queueOf } from '../../shared/retention.ts'
 import { wakesWorkers } from './wake-hints.ts'
 
 const INTERVAL_MS = 1_000
@@ -29,6 +30,11 @@ export class DeferredWakes {
       const { results } = reply as Reply<'job.enqueue'>
       for (const [index, job] of (request as Request<'job.enqueue'>).jobs.entries())
         if (isDueLater(job, results[index] as EnqueueResult)) this.add(job.queue)
+    } else if (type === 'dependency.create') {
+      // The claim that a new parent caused may have skipped it, because this call had locked its row.
+      const { parents } = reply as Reply<'dependency.create'>
+      for (const [index, { parent }] of (request as Request<'dependency.create'>).dependencies.entries())
+        if (parents[index]?.state === 'queued') this.add(queueOf(parent))
     } else for (const queue of queuesWithRemovedJobs(type, request, reply)) this.add(queue)
   }
 
