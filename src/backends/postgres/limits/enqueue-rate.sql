@@ -30,7 +30,8 @@ FROM clock
 -- fragment: has_enqueue_token
 -- Whether an input row of an insert needs no token, or has one. It calls no function of the schema, because the role
 -- of the application's transaction would need a further privilege.
-(input.admitted <> 2 OR input.i <= nullif(current_setting('holdfast_enqueue.tokens', true), '')::bigint)
+(input.admitted IS DISTINCT FROM 2
+  OR input.i <= nullif(current_setting('holdfast_enqueue.tokens', true), '')::bigint)
 
 -- name: enqueue_tokens_charge (PostgreSQL only)
 -- Takes a token for each of these jobs that the transaction has inserted, and returns the others. A duplicate has the

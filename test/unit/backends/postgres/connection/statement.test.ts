@@ -58,6 +58,7 @@ function columnsIn(name: StatementName): Promise<readonly string[]> {
       force: 0,
       name: 'other',
       id: 'none',
+      request: '{"changes": [], "windows": []}',
       ...(name === 'job_claim_limited' && { queue: 'none' }),
     },
   })
