@@ -226,14 +226,20 @@ function withUnknownOutcome({ code, message, details, cause }: HoldfastError): H
 /** Maps the positions in the result, which refer to `sentRows`, back to the order of the step's rows. */
 function writtenOf({ name, rows }: Step, sentRows: readonly Row[], { rows: resultRows }: QueryReply): Written {
   const written = rows.map(() => false)
+  const declined = new Set<Row | undefined>()
   let now = 0
   for (const [position, writtenAt = 0] of resultRows as readonly (readonly [number, number?])[]) {
+    if (position < 0) {
+      declined.add(sentRows[-position - 1])
+      continue
+    }
     if (!(position >= 1 && position <= written.length))
       throw new HoldfastError('INTERNAL', `${name} wrote row ${position} of ${rows.length}`)
     written[position - 1] = true
     now = writtenAt
   }
-  if (sentRows === rows) return { written, now }
+  const outcome = { written, now, ...(declined.size > 0 && { declined: rows.map((row) => declined.has(row)) }) }
+  if (sentRows === rows) return outcome
   const writtenRows = new Set(sentRows.filter((_, index) => written[index]))
-  return { written: rows.map((row) => writtenRows.has(row)), now }
+  return { ...outcome, written: rows.map((row) => writtenRows.has(row)) }
 }

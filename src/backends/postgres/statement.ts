@@ -14,6 +14,7 @@
  * - `:mark` is the namespace's UUID. A statement for the application's transaction can use it in place of `:ns`.
  *
  * The statement of a `write` step returns `i` for each written row, followed by the store's time if the plan needs it.
+ * It may return `-i` for a row that it has declined.
  */
 import type { Payload } from '../../core/job.ts'
 import { valueText } from '../sql/jobs/row.ts'

@@ -58,6 +58,8 @@ export interface Step {
 export interface Written {
   /** For each row of the step, whether the statement wrote it. */
   readonly written: readonly boolean[]
+  /** For each row, whether a limit stopped it before any conflict could. Only PostgreSQL's `job_enqueue` reports this. */
+  readonly declined?: readonly boolean[]
   /** The store's time of the write. It is 0 if nothing was written or the statement does not report the time. */
   readonly now: number
 }

@@ -7,13 +7,7 @@ import type { EnqueueResult } from '../../protocol/index.ts'
 import { hasRelations, storeRelations, topicRow } from '../../sql/jobs/enqueue.ts'
 import { createdAs, enqueueRow } from '../../sql/jobs/enqueue-row.ts'
 import { readState } from '../../sql/jobs/row.ts'
-import {
-  type EnqueueSteps,
-  isForTopic,
-  type Results,
-  resultsWithoutRate,
-  withDistinctKeys,
-} from '../../sql/limits/enqueue-rate.ts'
+import { isForTopic, misplacedResults, type Results, withDistinctKeys } from '../../sql/limits/enqueue-rate.ts'
 import type { EnqueueRateRow } from '../../sql/limits/policy-row.ts'
 import {
   atomically,
@@ -39,7 +33,7 @@ interface SkippedRow {
   readonly wait_ms: number | null
 }
 
-export function* admitInOneRoundTrip(jobs: readonly JobDefinition[], steps: EnqueueSteps): Plan<Results> {
+export function* admitInOneRoundTrip(jobs: readonly JobDefinition[]): Plan<Results> {
   const queues = groupBy(jobs, ({ queue }) => queue)
   const { locked, batches } = yield* atomically(function* () {
     const locked = yield* defer(read<EnqueueRateRow>('enqueue_limiter_lock', byQueue([...queues.keys()])))
@@ -50,9 +44,7 @@ export function* admitInOneRoundTrip(jobs: readonly JobDefinition[], steps: Enqu
     return { locked, batches }
   })
   const limiterRows = new Map((yield* locked).map((row) => [row.queue, row]))
-  const parts = [...queues].map(([queue, batch]) =>
-    resultsWithoutRate(limiterRows.get(queue), batch, steps.mayBeResend),
-  )
+  const parts = [...queues].map(([queue, batch]) => misplacedResults(limiterRows.get(queue), batch))
   for (const batch of batches) parts.push(yield* batch)
   return new Map(parts.flatMap((part) => [...part]))
 }

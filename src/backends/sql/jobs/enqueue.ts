@@ -32,7 +32,7 @@ import { createdAs, enqueueRow } from './enqueue-row.ts'
 import { FINISH_DEFAULTS, finishRow } from './finish.ts'
 import { corrupt, readState } from './row.ts'
 
-/** How often an enqueue is retried because the job that had its idempotency key disappeared. */
+/** How often an enqueue is retried because the job or limit that blocked its insert disappeared. */
 const TRIES_MAX = 10
 
 interface RateOptions {
@@ -91,19 +91,22 @@ function* enqueueAll(jobs: readonly JobDefinition[], options: EnqueueOptions): P
   }
   if (mayBeResend) addResults(yield* findResent('archive_find', jobs))
   const newJobs = jobs.filter((job) => !results.has(job))
-  const { created, notInserted } = yield* storeJobs(newJobs, { isAdmitted })
+  const { created, notInserted, declined } = yield* storeJobs(newJobs, { isAdmitted })
   addResults(created)
   if (mayBeResend) addResults(yield* deleteCopies([...created.keys()]))
   addResults(yield* findExisting(notInserted))
   // Jobs that are neither new nor duplicates must pass an enqueue rate limit, or are misplaced (see `storeJobs`).
   const jobsToAdmit = notInserted.filter((job) => !results.has(job))
   if (jobsToAdmit.some(isSequenced)) requireNotOvertaken(jobs, results)
-  if (jobsToAdmit.length > 0)
-    addResults(yield* admit(jobsToAdmit, { store: storeJobs, findExisting, mayBeResend }, admission))
-  // The job that had the idempotency key may have finished and been deleted between two steps.
-  const jobsWithFreedKeys = notInserted.filter((job) => !results.has(job) && job.idempotencyKey !== null)
-  if (jobsWithFreedKeys.length > 0 && triesLeft > 0)
-    addResults(yield* enqueueAll(jobsWithFreedKeys, { ...options, triesLeft: triesLeft - 1 }))
+  if (jobsToAdmit.length > 0) addResults(yield* admit(jobsToAdmit, { store: storeJobs, findExisting }, admission))
+  // The insert of such a job conflicted on its id. An earlier send created the job, which has since run and been deleted.
+  for (const job of mayBeResend ? notInserted : [])
+    if (!results.has(job) && !declined.has(job) && job.idempotencyKey === null && !isForTopic(job))
+      results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
+  // The conflicting job or the queue's rate limit may have been deleted between two steps.
+  const jobsToRetry = notInserted.filter((job) => !results.has(job))
+  if (jobsToRetry.length > 0 && triesLeft > 0)
+    addResults(yield* enqueueAll(jobsToRetry, { ...options, triesLeft: triesLeft - 1 }))
   return results
 }
 
@@ -145,6 +148,7 @@ function* insertJobs(jobs: readonly JobDefinition[], isAdmitted: boolean): Plan<
   return {
     created: new Map([...queueJobs.created, ...topicJobs.created]),
     notInserted: [...queueJobs.notInserted, ...topicJobs.notInserted],
+    declined: queueJobs.declined,
   }
 }
 
@@ -160,6 +164,7 @@ function* insertWith(
   return {
     created: new Map(written.map((job) => [job, createdAs(job, outcome.now)])),
     notInserted: unwrittenItems(jobs, outcome),
+    declined: new Set(jobs.filter((_, index) => outcome.declined?.[index])),
   }
 }
 

@@ -15,6 +15,8 @@ export type Results = ReadonlyMap<JobDefinition, EnqueueResult>
 export interface Stored {
   readonly created: Results
   readonly notInserted: readonly JobDefinition[]
+  /** The jobs of `notInserted` that were stopped by a limit which another session could remove. */
+  readonly declined: ReadonlySet<JobDefinition>
 }
 
 export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== undefined
@@ -23,7 +25,6 @@ export const isForTopic = ({ keyHash }: JobDefinition): boolean => keyHash !== u
 export interface EnqueueSteps {
   store(jobs: readonly JobDefinition[], options: { readonly isAdmitted: boolean }): Plan<Stored>
   findExisting(jobs: readonly JobDefinition[]): Plan<Results>
-  readonly mayBeResend: boolean
 }
 
 /** Locks the limiters of these jobs' queues, and stores the jobs for which they have tokens. */
@@ -34,7 +35,7 @@ const LOCKED_RETRY_MS = 1_000
 
 /**
  * Stores as many jobs as the limits allow, and refuses the rest. A job may get no result if the job that had its
- * idempotency key has just been deleted. The caller then retries it.
+ * idempotency key has just been deleted, or if its queue's limit has just been removed. The caller then retries it.
  */
 export function* admit(jobs: readonly JobDefinition[], steps: EnqueueSteps, admission: Admission): Plan<Results> {
   const plan = (some: readonly JobDefinition[]): Plan<Results> => admission(some, steps)
@@ -64,22 +65,11 @@ export function admitStepByStep(jobs: readonly JobDefinition[], steps: EnqueueSt
   })
 }
 
-/** Returns the results that do not depend on the rate. */
-export function resultsWithoutRate(
-  limiterRow: EnqueueRateRow | undefined,
-  jobs: readonly JobDefinition[],
-  mayBeResend: boolean,
-): Results {
+/** Returns the results of topic jobs for an ordinary queue, and the reverse. */
+export function misplacedResults(limiterRow: EnqueueRateRow | undefined, jobs: readonly JobDefinition[]): Results {
   const isTopic = (limiterRow?.partitions ?? null) !== null
-  const results = new Map<JobDefinition, EnqueueResult>()
-  for (const job of jobs) {
-    if (isForTopic(job) !== isTopic) results.set(job, { outcome: 'misplaced', id: job.id, isTopic })
-    // The queue has no rate limit, so the insert must have conflicted on the id. An earlier send of this request
-    // created the job, which has since run and been deleted.
-    else if (limiterRow === undefined && mayBeResend && job.idempotencyKey === null)
-      results.set(job, { outcome: 'created', id: job.id, state: 'queued' })
-  }
-  return results
+  const misplaced = jobs.filter((job) => isForTopic(job) !== isTopic)
+  return new Map(misplaced.map((job) => [job, { outcome: 'misplaced', id: job.id, isTopic }]))
 }
 
 /** A job with the same idempotency key as an earlier job is deduplicated and does not use a token. */
@@ -96,9 +86,9 @@ export function withDistinctKeys(jobs: readonly JobDefinition[]): readonly JobDe
 function* admitToQueue(
   limiterRow: EnqueueRateRow | undefined,
   requested: readonly JobDefinition[],
-  { store, findExisting, mayBeResend }: EnqueueSteps,
+  { store, findExisting }: EnqueueSteps,
 ): Plan<Results> {
-  const results = new Map(resultsWithoutRate(limiterRow, requested, mayBeResend))
+  const results = new Map(misplacedResults(limiterRow, requested))
   const jobs = requested.filter((job) => !results.has(job))
   if (limiterRow === undefined || jobs.length === 0) return results
   const isTopic = limiterRow.partitions !== null

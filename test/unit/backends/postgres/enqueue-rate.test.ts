@@ -43,3 +43,19 @@ it.each([
     await store.server.query(`SELECT FROM holdfast.job WHERE queue = '${queue}' AND type <> 'first'`),
   ).toHaveLength(4)
 })
+
+it.each([false, true])('stores a job whose limit is removed during the enqueue (resend %s)', async (resend) => {
+  const hf = await connect(store.server.url)
+  onTestFinished(() => hf.close())
+  await hf.setPolicy('plain', { enqueueRate: { limit: 4, per: '1d' } })
+  const remover = await store.server.connect()
+  onTestFinished(() => remover.end())
+  await remover.query('BEGIN; DELETE FROM holdfast.enqueue_limiter')
+  const job = definition({ queue: 'plain' })
+  const call = store.backend.call('job.enqueue', { jobs: [job], resend })
+  await store.untilWaiting(1)
+  await remover.query('COMMIT')
+
+  expect((await call).results).toEqual([{ outcome: 'created', id: job.id, state: 'queued' }])
+  expect(await store.server.query('SELECT id FROM holdfast.job')).toEqual([{ id: job.id }])
+})

@@ -88,6 +88,11 @@ FROM accepted
 JOIN inserted_jobs ON inserted_jobs.id = accepted.id
 -- Always true. PostgreSQL runs `key_hints` only if the statement reads it.
 WHERE (SELECT count(*) FROM key_hints) >= 0
+UNION ALL
+-- The jobs that their queues have declined. A later statement could not tell, because the limit may be gone by then.
+SELECT -i, NULL
+FROM unnest(:admitted) WITH ORDINALITY AS input (admitted, i)
+WHERE (SELECT count(*) FROM accepted) < cardinality(:admitted) AND admitted = 0 AND i NOT IN (SELECT i FROM accepted)
 
 -- name: job_enqueue_bulk (PostgreSQL only)
 -- The fast path for new jobs without keys that differ only in id and payload. It does not check for duplicates, so an
