@@ -123,7 +123,7 @@ BEGIN
     PERFORM holdfast.key_refresh(policy, array_agg(key), now_ms)
     FROM holdfast.pass_jobs(policy, deferred_types, '{}', NULL, NULL, room + slack) WHERE key IS NOT NULL;
   END IF;
-  IF policy.by_key THEN states := holdfast.key_next(policy, deferred_types, running, room + slack + 1, now_ms); END IF;
+  IF policy.by_key THEN states := holdfast.key_next(policy, deferred_types, running, room + slack + 1); END IF;
   source_count := cardinality(states);
   FOR i IN 1..source_count LOOP
     state := states[i];

@@ -84,7 +84,7 @@ BEGIN
   IF NOT status.has_ready THEN
     deferred_types := (holdfast.parked_groups(policy, in_types)).deferred_types;
     IF has_room
-      AND cardinality(holdfast.key_next(policy, deferred_types, holdfast.queue_running_keys(policy), 1, now_ms)) > 0
+      AND cardinality(holdfast.key_next(policy, deferred_types, holdfast.queue_running_keys(policy), 1)) > 0
     THEN RETURN NULL; END IF;
     IF status.wakes_at IS NULL AND deferred_types = '{}' AND NOT holdfast.key_any_waiting(policy, '{}') THEN
       RETURN NULL;

@@ -16,6 +16,13 @@ LANGUAGE sql IMMUTABLE AS $body$
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.key_running TO PUBLIC;
 
+-- Parses `settings` for its numbers. The reason for a pause can have escapes that PostgreSQL rejects, such as a lone
+-- surrogate, so its text is not preserved.
+CREATE OR REPLACE FUNCTION holdfast.key_settings(settings text) RETURNS json LANGUAGE sql IMMUTABLE AS $body$
+  SELECT replace(settings, E'\\u', E'\\n')::json
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.key_settings TO PUBLIC;
+
 -- The limits of a key, after it has started `starts` more jobs. A label has the limits of the key that it names.
 -- - `tokens` is the number of starts that the pause and the rate limit allow.
 -- - `settled` is `state` with the columns that follow from those limits.
@@ -45,8 +52,7 @@ BEGIN
   max_in_flight := policy.max_per_key;
 
   IF owner.settings IS NOT NULL THEN
-    -- The reason for a pause can have escapes that PostgreSQL rejects, such as a lone surrogate. Only numbers are read.
-    parsed := replace(owner.settings, E'\\u', E'\\n')::json;
+    parsed := holdfast.key_settings(owner.settings);
     weight := coalesce((parsed #>> '{override,weight}')::bigint, 1);
     max_in_flight := coalesce((parsed #>> '{override,maxInFlight}')::bigint, max_in_flight);
     rate_limit := coalesce((parsed #>> '{override,rate,limit}')::bigint, rate_limit);
@@ -190,7 +196,7 @@ GRANT EXECUTE ON FUNCTION holdfast.key_refresh TO PUBLIC;
 -- The first keys to serve, in order: keys with parked jobs that have no `wake_at` and are below their concurrency limit.
 -- `deferred_types` adds the rotations of those types. `running` maps each key to its number of running jobs.
 CREATE OR REPLACE FUNCTION holdfast.key_next(
-  policy holdfast.queue_policy, deferred_types text[], running jsonb, keys_max bigint, now_ms bigint
+  policy holdfast.queue_policy, deferred_types text[], running jsonb, keys_max bigint
 ) RETURNS holdfast.key_state[] LANGUAGE plpgsql STABLE AS $body$
 BEGIN
   RETURN ARRAY(
@@ -201,10 +207,16 @@ BEGIN
       FROM holdfast.key_state AS state
       WHERE namespace_id = policy.namespace_id AND queue = policy.queue AND type = rotation.type
         AND rank_seq IS NOT NULL AND wake_at IS NULL
-        AND CASE
-          WHEN settings IS NULL AND type = '' THEN (running -> key)::bigint >= policy.max_per_key
-          WHEN holdfast.key_running(running, key) > 0 THEN
-            holdfast.key_running(running, key) >= (holdfast.key_limits(policy, state, 0, now_ms)).max_in_flight
+        -- This can skip thousands of full keys, for which `key_limits` would be too slow.
+        AND CASE WHEN running -> holdfast.key_named_by(key) IS NOT NULL THEN
+          holdfast.key_running(running, key) >= coalesce(
+            (holdfast.key_settings(CASE WHEN type = '' THEN settings ELSE (
+              SELECT settings FROM holdfast.key_state
+              WHERE namespace_id = policy.namespace_id AND queue = policy.queue
+                AND key = holdfast.key_named_by(state.key)
+            ) END) #>> '{override,maxInFlight}')::bigint,
+            policy.max_per_key
+          )
         END IS NOT TRUE
       ORDER BY rank_priority, rank_at, rank_seq
       LIMIT keys_max
@@ -254,7 +266,7 @@ GRANT EXECUTE ON FUNCTION holdfast.key_status TO PUBLIC;
 CREATE OR REPLACE FUNCTION holdfast.key_any_waiting(policy holdfast.queue_policy, deferred_types text[])
 RETURNS boolean LANGUAGE plpgsql STABLE AS $body$
 BEGIN
-  RETURN cardinality(holdfast.key_next(policy, deferred_types, NULL, 1, NULL)) > 0;
+  RETURN cardinality(holdfast.key_next(policy, deferred_types, NULL, 1)) > 0;
 END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.key_any_waiting TO PUBLIC;
