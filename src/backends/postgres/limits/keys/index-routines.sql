@@ -195,23 +195,20 @@ DECLARE
 BEGIN
   IF locked.is_busy THEN RETURN true; END IF;
   IF policy.by_key IS NOT TRUE THEN RETURN NULL; END IF;
+  indexed := holdfast.key_index_update(policy, keys_max, NOT is_backlog_only, is_backlog_only, now_ms);
+  policy := indexed.advanced;
   IF NOT is_backlog_only THEN
     expired := ARRAY(
-      SELECT key
-      FROM (
-        SELECT key, limited_until FROM holdfast.key_state
-        WHERE namespace_id = in_ns AND queue = in_queue AND limited_until <= now_ms
-        ORDER BY limited_until
-        LIMIT expired_max
-      ) AS idle
-      ORDER BY limited_until, key
+      SELECT key FROM holdfast.key_state
+      WHERE namespace_id = in_ns AND queue = in_queue AND limited_until <= now_ms
+      ORDER BY limited_until
+      LIMIT expired_max
     );
     policy.last_turn := holdfast.key_refresh(policy, expired, now_ms);
   END IF;
-  indexed := holdfast.key_index_update(policy, keys_max, NOT is_backlog_only, is_backlog_only, now_ms);
-  IF indexed.advanced IS DISTINCT FROM locked.policy THEN PERFORM holdfast.queue_advance(indexed.advanced); END IF;
+  IF policy IS DISTINCT FROM locked.policy THEN PERFORM holdfast.queue_advance(policy); END IF;
   IF indexed.has_more OR cardinality(expired) >= expired_max THEN RETURN true; END IF;
-  PERFORM holdfast.queue_drop_unused(indexed.advanced, now_ms);
+  PERFORM holdfast.queue_drop_unused(policy, now_ms);
   RETURN false;
 END
 $body$;
