@@ -146,9 +146,9 @@ export function* indexKeys({ queue, keysMax, expiredMax }: KeyBatchRequest): Pla
 
 function* maintainQueue(index: KeyIndex, keysMax: number, expiredMax: number): Plan<boolean> {
   const { queue, now } = index.row
+  const hasUnindexedKeys = yield* index.update(yield* readKeyStatus(queue), keysMax, { isScanning: true })
   const expired = pluckKeys(yield* read('key_expired', [{ queue, until: now, limit: expiredMax }]))
   yield* index.table.refresh(expired)
-  const hasUnindexedKeys = yield* index.update(yield* readKeyStatus(queue), keysMax, { isScanning: true })
   const hasMore = hasUnindexedKeys || expired.length >= expiredMax
   yield* index.save()
   if (!hasMore) yield* dropUnusedState(index)
