@@ -119,7 +119,7 @@ export class RedisBackend implements Backend {
       await servers.close()
       throw withKeyPatterns(error, namespace)
     }
-    const session = new RedisSession(servers, namespace, location.maxmemoryBytes)
+    const session = new RedisSession(servers, namespace, location.maxmemoryBytes, location.archiveLargeJobs)
     const wake = new Wake({ session, clock, timers, random })
     const partitionQueuesOf = (stream: string, mustReread: boolean) =>
       store.streams.partitionQueuesOf(stream, mustReread)

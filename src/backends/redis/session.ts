@@ -61,6 +61,7 @@ export class RedisSession {
     readonly namespace: string,
     /** The memory limit of each server, if the user has stated it. */
     readonly maxmemoryBytes?: number,
+    readonly archivesLargeJobs: boolean = true,
   ) {}
 
   /** Returns a view of this session whose scripts on queues follow the request's rule for a full server. */

@@ -7,6 +7,7 @@ local checkpoint_headers = require('steps/checkpoint_headers')
 -- A job moves in one call. Checkpoints or live output beyond these sizes would block Redis, so they are not moved.
 local SERIES_BYTES_MAX = 16 * 1024 * 1024
 local SERIES_FIELDS_MAX = 20000
+local LARGE_BYTES = 128 * 1024 -- from this size, copying a value through Lua costs more than a separate read
 
 local HASH_BY_KIND = {
   [ValueKind.OUTPUT] = Key.outputs,
@@ -17,7 +18,7 @@ local HASH_BY_KIND = {
   [ValueKind.CHECKPOINT] = Key.steps,
   [ValueKind.LIVE_OUTPUT] = Key.steps,
 }
-local SINGLE_KINDS = { ValueKind.OUTPUT, ValueKind.PROGRESS, ValueKind.LOG, ValueKind.FAILURE, ValueKind.ATTEMPTS }
+local OTHER_SINGLE_KINDS = { ValueKind.PROGRESS, ValueKind.LOG, ValueKind.FAILURE, ValueKind.ATTEMPTS }
 
 -- HLEN also checks the type of each key, before the script writes.
 local is_in_use = {}
@@ -29,6 +30,19 @@ end
 local function locate(id, name)
   local hash = HASH_BY_KIND[ValueName.kind(name)]
   return hash, hash == Key.steps and name .. ' ' .. id or id .. ValueName.after_kind(name)
+end
+
+-- Returns false unless the value is known to be large. The permission for HSTRLEN is optional.
+local can_measure = nil
+local function size_if_large(hash, id)
+  if can_measure == nil then can_measure = redis.acl_check_cmd('HSTRLEN', hash, id) end
+  local size = can_measure and redis.call('HSTRLEN', hash, id)
+  return size and size >= LARGE_BYTES and size
+end
+
+local function add_size(job, name, size)
+  bulk.add_pair(job.values, name, size)
+  job.bytes = job.bytes + size
 end
 
 local function add_value(job, name)
@@ -74,14 +88,28 @@ end
 
 -- Returns nil unless the job is finished, intact and not archived. `values` has pairs of a `ValueName` and a value.
 -- The first value is the whole definition, because cutting the input out of it would copy the input.
-local function read(id)
+-- A large definition or output is replaced by its size. With `skips_large`, the result is nil for such a job.
+local function read(id, skips_large)
   local run = redis.call('HGET', Key.runs, id)
   if not run or not ArchivePointer.is_absent(run) then return nil end
-  local definition = redis.call('HGET', Key.definitions, id)
-  local head = definition and Definition.without_payload(definition)
-  if not head then return nil end
-  local job = { id = id, run = run, head = head, values = { ValueKind.INPUT, definition }, bytes = #definition - #head }
-  for _, kind in ipairs(SINGLE_KINDS) do
+  local definition_size = size_if_large(Key.definitions, id)
+  local output_size = is_in_use[ValueKind.OUTPUT] and size_if_large(Key.outputs, id)
+  if skips_large and (definition_size or output_size) then return nil end
+  local job = { id = id, run = run, values = {}, head_bytes = 0, bytes = 0 }
+  if definition_size then
+    add_size(job, ValueKind.INPUT, definition_size)
+  else
+    local definition = redis.call('HGET', Key.definitions, id)
+    local head = definition and Definition.without_payload(definition)
+    if not head then return nil end
+    job.values, job.head_bytes, job.bytes = { ValueKind.INPUT, definition }, #head, #definition - #head
+  end
+  if output_size then
+    add_size(job, ValueKind.OUTPUT, output_size)
+  elseif is_in_use[ValueKind.OUTPUT] then
+    add_value(job, ValueKind.OUTPUT)
+  end
+  for _, kind in ipairs(OTHER_SINGLE_KINDS) do
     if is_in_use[kind] and add_value(job, kind) and kind == ValueKind.ATTEMPTS then add_later_attempts(job) end
   end
   if is_in_use[ValueKind.CHECKPOINT] then add_steps(job) end

@@ -1,5 +1,6 @@
 /** A release from 0.9.0 on and the current build work side by side on every store, and a rollback needs no restore. */
 import { execFile } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type * as holdfast from 'holdfast'
@@ -90,6 +91,30 @@ export function describeMixedBuilds(version: string): void {
     await hf.runUntilEmpty({ handlers })
     const { counts, replayed } = await hf.stats()
     expect([counts.dlq, replayed]).toEqual([3, undefined])
+  })
+
+  test('the previous release reads, deletes and restores archived media', async () => {
+    const server = await RedisServer.start()
+    onTestFinished(() => server.stop())
+    const [{ build, hf }, { hf: previous }] = [
+      await open(CURRENT_DIST, server.url),
+      await open(previousDist(), server.url),
+    ]
+    const input = Buffer.concat([randomBytes(500_000), Buffer.alloc(200_000), randomBytes(500_000)])
+    const enqueue = () => hf.enqueue('echo', input)
+    const [removed, kept] = [await enqueue(), await enqueue(), await enqueue(), await enqueue()]
+    await hf.runUntilEmpty({ handlers: [build.handle(build.defineJob('echo'), (bytes) => bytes)] })
+    await hf.maintain()
+    async function expectValues(): Promise<void> {
+      const job = await previous.get(kept.id)
+      for (const value of [job?.input, job?.output]) expect(input.equals(value as Uint8Array)).toBe(true)
+    }
+    await expectValues()
+    await previous.remove(removed.id)
+    const command = [join(previousDist(), 'src/cli/main.js'), 'archive', 'off', '--json', '--url', server.url]
+    expect(JSON.parse((await promisify(execFile)(process.execPath, command)).stdout).moved).toBe(2)
+    await expectValues()
+    expect(await server.command('KEYS', '*archive*')).toEqual([])
   })
 
   test('each build reads, extends and restores the Redis archive of the other', async () => {

@@ -152,7 +152,10 @@ export class MemoryPressure {
 async function historyBytes(context: QueueContext): Promise<number> {
   const count = await countCompleted(context)
   if (count === 0) return 0
-  // Once a queue has an archive, nearly all of its values are there.
+  // Once a queue has an archive, nearly all of its values are there, unless large jobs stay in place.
   const { archiveBytes, estimatedBytes } = await measureHistory(context)
-  return count * RECORD_BYTES + (archiveBytes || estimatedBytes)
+  const valueBytes = context.session.archivesLargeJobs
+    ? archiveBytes || estimatedBytes
+    : Math.max(archiveBytes, estimatedBytes)
+  return count * RECORD_BYTES + valueBytes
 }

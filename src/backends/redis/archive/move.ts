@@ -1,11 +1,14 @@
 /** Moves the values of finished jobs into a queue's archive, and back. */
+import { freeBytes } from '../../../core/values/byte-views.ts'
 import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { ValueKind } from '../../../lua/key-map/records.ts'
-import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { bufferOf, listOf, numberOf, optionalText, textOf } from '../reply.ts'
+import type { RedisArgument } from '../connection/servers.ts'
+import { bufferOf, numberOf, optionalText } from '../reply.ts'
 import { BATCH } from '../session.ts'
-import { auditBucket, type QueueContext, readBucket, runOnBucket, toMap } from './buckets.ts'
+import { auditBucket, type QueueContext, readBucket, runOnBucket } from './buckets.ts'
+import { Compressor } from './compression.ts'
+import { type HotJob, readHotJobs } from './hot-jobs.ts'
 import { missingValues } from './lookup.ts'
 import { decodeParts, digestOf, inputOf, pointerOf, toParts } from './parts.ts'
 
@@ -17,6 +20,8 @@ const BUCKET_NAME_CHARS = 10
 export interface MoveContext extends QueueContext {
   /** Set while a client of a release without the archive may still be connected (see `MovedMark`). */
   readonly leavesMarks?: boolean
+  /** Called between batches, because a page of large jobs takes long. The move stops if it returns false. */
+  readonly proceed?: () => Promise<boolean>
 }
 
 /** Skips the jobs that are unfinished, archived or too small. Returns the number of jobs that it has moved. */
@@ -27,31 +32,36 @@ export async function archiveJobs(
 ): Promise<number> {
   let movedCount = 0
   for (let offset = 0; offset < idsInQueue.length; ) {
-    const args = [jobBytesMin, BATCH.bytes, ...idsInQueue.slice(offset, offset + BATCH.leases)]
-    const [readCount, jobs, swapCount] = listOf(await context.session.run('archive_read', context.queue, args))
-    offset += numberOf(readCount)
-    if (listOf(jobs).length === 0) continue
-    const bucket = digestOf(listOf(jobs).map((job) => bufferOf(listOf(job)[1]))).slice(0, BUCKET_NAME_CHARS)
-    const writeArgs = [
-      bucket,
-      context.leavesMarks ? Flag.ON : Flag.OFF,
-      bufferOf(swapCount),
-      ...listOf(jobs).flatMap(toWriteArguments),
-    ]
-    movedCount += numberOf(await runOnBucket(context, 'archive_write', bucket, writeArgs))
+    if (offset > 0 && (await context.proceed?.()) === false) break
+    const ids = idsInQueue.slice(offset, offset + BATCH.leases)
+    const { readCount, jobs, swapCount } = await readHotJobs(context, ids, jobBytesMin)
+    offset += readCount
+    if (jobs.length > 0) movedCount += await writeBucket(context, jobs, swapCount)
   }
   return movedCount
 }
 
-function toWriteArguments(job: RedisReply): readonly RedisArgument[] {
-  const [id, run, mayOutputExpire, pairs] = listOf(job)
-  const values = toMap(listOf(pairs))
+async function writeBucket(context: MoveContext, jobs: readonly HotJob[], swapCount: string): Promise<number> {
+  const bucket = digestOf(jobs.map(({ run }) => run)).slice(0, BUCKET_NAME_CHARS)
+  const args: RedisArgument[] = [bucket, context.leavesMarks ? Flag.ON : Flag.OFF, swapCount]
+  const compressor = new Compressor()
+  for (const job of jobs) args.push(...(await toWriteArguments(job, compressor)))
+  const movedCount = numberOf(await runOnBucket(context, 'archive_write', bucket, args))
+  // Only a reply proves that the socket no longer needs the parts.
+  freeBytes([...jobs.flatMap(({ largeValues }) => largeValues), ...args.filter((each) => Buffer.isBuffer(each))])
+  return movedCount
+}
+
+async function toWriteArguments(
+  { id, run, mayOutputExpire, values }: HotJob,
+  compressor: Compressor,
+): Promise<readonly RedisArgument[]> {
   const definition = bufferOf(values.get(ValueKind.INPUT))
   const input = inputOf(definition)
   const head = definition.toString('utf8', 0, definition.length - input.length)
   const otherNames = [...values.keys()].filter((name) => name !== ValueKind.INPUT).join()
-  const parts = toParts(values.set(ValueKind.INPUT, input), mayOutputExpire === 1)
-  return [textOf(id), textOf(run), head, otherNames, [...parts.keys()].join(''), ...parts.values()]
+  const parts = await toParts(values.set(ValueKind.INPUT, input), mayOutputExpire, compressor)
+  return [id, run.toString(), head, otherNames, [...parts.keys()].join(''), ...parts.values()]
 }
 
 /** Returns the number of jobs that it has moved back. A job that changes meanwhile stays in the bucket. */

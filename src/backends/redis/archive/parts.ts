@@ -3,9 +3,10 @@
  * A value has a part of its own if readers of the others should not load it, or if it expires before its job.
  */
 import { createHash } from 'node:crypto'
-import { constants, deflateSync, inflateSync } from 'node:zlib'
+import { inflateSync } from 'node:zlib'
 import { ArchivedDefinition, ArchivePointer, ValueKind } from '../../../lua/key-map/records.ts'
 import { corruptRecordError } from '../jobs/record.ts'
+import { Compressor } from './compression.ts'
 
 /** Stored values by their `ValueName`. */
 export type Values = ReadonlyMap<string, Buffer>
@@ -17,10 +18,6 @@ export interface Pointer {
 }
 
 const SHARED_VALUE_BYTES_MAX = 16_384
-/** Store calls must not depend on libuv's thread pool, so compression blocks the event loop. This limits how long. */
-const COMPRESSED_BYTES_MAX = 2 * 1024 * 1024
-/** On everyday JSON, zlib's default level takes twice as long and saves 3% more. */
-const LEVEL = 2
 const POINTER = /^(?:[^|]*\|){5}[^|@]*@(\w+)\.([a-z]*)\|/
 
 /** Returns null if the job of this run record is not archived. */
@@ -48,7 +45,11 @@ export const withInput = (definition: Buffer, input: Buffer = Buffer.alloc(0)): 
   Buffer.concat([definition.subarray(0, -ArchivedDefinition.END.length), Buffer.from('\n'), input])
 
 /** Returns the parts by their letter. The main part always exists, and is the first. */
-export function toParts(values: Values, hasExpiringOutput: boolean): ReadonlyMap<string, Buffer> {
+export async function toParts(
+  values: Values,
+  hasExpiringOutput: boolean,
+  compressor: Compressor,
+): Promise<ReadonlyMap<string, Buffer>> {
   const groups = new Map<string, Map<string, Buffer>>([[ArchivePointer.MAIN_PART, new Map()]])
   for (const [name, value] of values) {
     const kind = name.charAt(0)
@@ -60,19 +61,16 @@ export function toParts(values: Values, hasExpiringOutput: boolean): ReadonlyMap
     const letter = isSeparate ? kind : ArchivePointer.MAIN_PART
     groups.set(letter, (groups.get(letter) ?? new Map<string, Buffer>()).set(name, value))
   }
-  return new Map([...groups].map(([letter, group]) => [letter, encodePart(group)]))
+  const parts = new Map<string, Buffer>()
+  for (const [letter, group] of groups) parts.set(letter, await encodePart(group, compressor))
+  return parts
 }
 
 /** A part is a zlib stream of `<length> <name>\n<value>` for each value. */
-export function encodePart(values: Values): Buffer {
+export function encodePart(values: Values, compressor = new Compressor()): Promise<Buffer> {
   const pieces: Buffer[] = []
   for (const [name, value] of values) pieces.push(Buffer.from(`${value.length} ${name}\n`), value)
-  const plain = Buffer.concat(pieces)
-  // Setting up zlib's default buffers would take longer than compressing a typical job.
-  const windowBits = Math.min(15, Math.max(10, Math.ceil(Math.log2(plain.length + 512))))
-  const chunkSize = Math.max(constants.Z_MIN_CHUNK, plain.length >> 1)
-  const level = plain.length > COMPRESSED_BYTES_MAX ? constants.Z_NO_COMPRESSION : LEVEL
-  return deflateSync(plain, { level, windowBits, memLevel: windowBits - 6, chunkSize })
+  return compressor.compress(pieces)
 }
 
 /** Throws STORE_CORRUPT. */

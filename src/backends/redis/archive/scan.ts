@@ -53,7 +53,7 @@ export async function swapArchived(
       .find(({ values }) => values.has(name))
     const replaced = replaceIn(holder?.values.get(name), Buffer.from(from), Buffer.from(to))
     if (holder === undefined || replaced === null) return false
-    const args = [holder.field, digestOf([holder.part]), encodePart(holder.values.set(name, replaced))]
+    const args = [holder.field, digestOf([holder.part]), await encodePart(holder.values.set(name, replaced))]
     if ((await runOnBucket(context, 'archive_swap', pointer.bucket, args)) === 1) return true
   }
   return false

@@ -26,9 +26,14 @@ export interface ClientOptions {
    * server's `maxmemory`.
    */
   readonly maxmemory?: string | Unset
+  /**
+   * Whether the archive moves finished jobs with an input or output of 128 KiB or more. `false` saves CPU time, but
+   * keeps those values uncompressed in two keys per queue, so the server must allow very large keys. Default true.
+   */
+  readonly archiveLargeJobs?: boolean | Unset
 }
 
-const OPTIONS = new Set(['waitReplicas', 'allowEviction', 'durability', 'maxmemory'])
+const OPTIONS = new Set(['waitReplicas', 'allowEviction', 'durability', 'maxmemory', 'archiveLargeJobs'])
 
 export interface ClientSettings extends Omit<ClientOptions, 'maxmemory'> {
   readonly maxmemoryBytes?: number
@@ -51,14 +56,22 @@ export function parseClientOptions(options: ClientOptions = {}): ClientSettings 
   for (const name of Object.keys(options))
     if (!OPTIONS.has(name))
       throw invalidArgument(name, `unknown option; valid options: ${[...OPTIONS].sort().join(', ')}`)
-  const { waitReplicas = 0, allowEviction = false, durability } = options
+  const { waitReplicas = 0, allowEviction = false, durability, archiveLargeJobs } = options
   if (!Number.isInteger(waitReplicas) || waitReplicas < 0 || waitReplicas > REPLICAS_MAX)
     throw invalidArgument('waitReplicas', `expected 0 to ${REPLICAS_MAX}`)
   if (typeof allowEviction !== 'boolean') throw invalidArgument('allowEviction', 'expected true or false')
   const limit = parseMaxmemory(options.maxmemory)
   if (limit === null) throw invalidArgument('maxmemory', `expected ${MAXMEMORY_FORMAT}`)
-  if (durability === undefined) return { waitReplicas, allowEviction, ...limit }
+  if (archiveLargeJobs !== undefined && typeof archiveLargeJobs !== 'boolean')
+    throw invalidArgument('archiveLargeJobs', 'expected true or false')
+  const settings = {
+    waitReplicas,
+    allowEviction,
+    ...limit,
+    ...(archiveLargeJobs === false ? { archiveLargeJobs } : {}),
+  }
+  if (durability === undefined) return settings
   if (!HOST_DURABILITIES.includes(durability))
     throw invalidArgument('durability', `expected one of ${HOST_DURABILITIES.join(', ')}`)
-  return { waitReplicas, allowEviction, durability, ...limit }
+  return { ...settings, durability }
 }

@@ -97,7 +97,10 @@ function readDatabase(text: string, topology: Topology): number {
 }
 
 interface Parameters
-  extends Pick<RedisLocation, 'caFile' | 'waitReplicas' | 'allowEviction' | 'durability' | 'maxmemoryBytes'> {
+  extends Pick<
+    RedisLocation,
+    'caFile' | 'waitReplicas' | 'allowEviction' | 'durability' | 'maxmemoryBytes' | 'archiveLargeJobs'
+  > {
   readonly servername: string | undefined
   readonly family: number | undefined
 }
@@ -111,6 +114,7 @@ function readQuery(query: string, isTls: boolean): Parameters {
     'family',
     ...(isTls ? ['ca', 'servername'] : []),
     'maxmemory',
+    'archiveLargeJobs',
   ]
   for (const name of parameters.keys()) {
     // Text that does not look like a parameter may be part of a password, so the error must not quote it.
@@ -122,8 +126,6 @@ function readQuery(query: string, isTls: boolean): Parameters {
   }
   const replicas = parameters.get('waitReplicas') ?? '0'
   if (!/^\d{1,3}$/.test(replicas) || Number(replicas) > REPLICAS_MAX) throw refuseUrl('waitReplicas must be 0 to 100')
-  const eviction = parameters.get('allowEviction') ?? 'false'
-  if (eviction !== 'true' && eviction !== 'false') throw refuseUrl('allowEviction must be true or false')
   const durability = parameters.get('durability')
   if (durability !== null && !isHostDurability(durability))
     throw refuseUrl(`durability must be one of ${HOST_DURABILITIES.join(', ')}`)
@@ -135,7 +137,8 @@ function readQuery(query: string, isTls: boolean): Parameters {
     ...limit,
     caFile: nonEmptyParameter(parameters, 'ca', 'the path of a file'),
     waitReplicas: Number(replicas),
-    allowEviction: eviction === 'true',
+    allowEviction: booleanParameter(parameters, 'allowEviction', false),
+    ...(booleanParameter(parameters, 'archiveLargeJobs', true) ? {} : { archiveLargeJobs: false }),
     ...(durability === null ? {} : { durability }),
     servername: nonEmptyParameter(parameters, 'servername', 'the host name in the certificate'),
     family: family === null ? undefined : Number(family),
@@ -144,6 +147,12 @@ function readQuery(query: string, isTls: boolean): Parameters {
 
 const isHostDurability = (word: string): word is HostDurability =>
   HOST_DURABILITIES.some((durability) => durability === word)
+
+function booleanParameter(parameters: URLSearchParams, name: string, fallback: boolean): boolean {
+  const value = parameters.get(name) ?? String(fallback)
+  if (value !== 'true' && value !== 'false') throw refuseUrl(`${name} must be true or false`)
+  return value === 'true'
+}
 
 function nonEmptyParameter(parameters: URLSearchParams, name: string, subject: string): string | undefined {
   const value = parameters.get(name) ?? undefined

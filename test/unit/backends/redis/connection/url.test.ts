@@ -104,6 +104,7 @@ describe('a URL', () => {
     'redis://:secret@h?waitReplicas=secret',
     'redis://:secret@h?waitReplicas=1&waitReplicas=2',
     'redis://:secret@h?allowEviction=yes',
+    'redis://:secret@h?archiveLargeJobs=no',
   ])('%s is rejected without echoing it in the error', (url) => {
     let refusal: unknown
     try {
