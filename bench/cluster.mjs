@@ -31,12 +31,12 @@ export class Cluster {
     this.url = `redis+cluster://${nodes.map(({ url }) => new URL(url).host).join(',')}`
   }
 
-  static async open({ fsync, folder }) {
+  static async open({ fsync, rewritesLog, folder }) {
     const nodes = []
     for (let index = 0; index < PRIMARIES; index += 1) {
       const nodeFolder = join(folder, String(index))
       mkdirSync(nodeFolder)
-      nodes.push(await Server.open({ fsync, folder: nodeFolder, isClusterNode: true }))
+      nodes.push(await Server.open({ fsync, rewritesLog, folder: nodeFolder, isClusterNode: true }))
     }
     await formCluster(nodes)
     return new Cluster(nodes)

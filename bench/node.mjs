@@ -9,10 +9,10 @@ import { installPeers } from './setup.mjs'
 const NEWER = fileURLToPath(new URL('./node_modules/node/bin/node', import.meta.url))
 const NEEDED_MAJOR = 22
 
-/** Everyday jobs use the same Node on both servers. SQLite's native driver is built for the installed Node only. */
+/** CPU time is measured on one Node for both servers. SQLite's native driver is built for the installed Node only. */
 export function needsNewerNode({ store, scenario, peer = '' }) {
-  const hasEverydayJobs = scenario === 'everyday' || scenario === 'cold-producer'
-  const isNeeded = hasEverydayJobs ? store in SERVERS : peer.startsWith('graphile-worker')
+  const measuresCpu = ['everyday', 'cold-producer', 'media'].includes(scenario)
+  const isNeeded = measuresCpu ? store in SERVERS : peer.startsWith('graphile-worker')
   return isNeeded && Number(process.versions.node.split('.')[0]) < NEEDED_MAJOR
 }
 

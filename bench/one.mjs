@@ -3,12 +3,15 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { commitOf, sideOfCheckout } from './checkout.mjs'
 import { needsNewerNode, runOnNewerNode } from './node.mjs'
 import { loadScenario, readOptions, runOptions, SERVERS } from './options.mjs'
 import { installPeers } from './setup.mjs'
-import { extraRatios, intervalText, ratioOfRounds, sideSummary, summary } from './summary.mjs'
+import { extraRatios, intervalText, ratioOf, ratioOfRounds, sideSummary } from './summary.mjs'
+
+const START_GAP_MS = 1_000
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const values = readOptions()
@@ -48,35 +51,43 @@ const peer = await loadPeer()
 const { options, runs: wantedRuns, rounds } = runOptions(values, scenario, peer)
 Object.assign(options, scenario.sharedOptions?.())
 const unit = scenario.unitOf?.(options) ?? scenario.unit
-/** Each run gets a new server, so that it does not pay for a log rewrite or a vacuum that an earlier run caused. */
-const isIsolated = scenario.defaults.isIsolated === true && values.url === undefined
+/**
+ * Each run gets a new server, so that it does not pay for a log rewrite or a vacuum that an earlier run caused. A Cluster
+ * takes seconds to form, so it is only emptied.
+ */
+const isIsolated = scenario.defaults.isIsolated === true && values.url === undefined && !values.cluster
 
-let server = null
-let serverFolder
+let sharedServer = null
+let serverDescription
 
-async function replaceServer() {
-  if (server !== null) {
-    await server.stop()
-    rmSync(serverFolder, { recursive: true, force: true })
-  }
-  serverFolder = newFolder()
+async function openServer(folder) {
   const fsync = values.fsync ?? (values.store === 'redis' ? scenario.defaults.fsync : undefined)
   const Server = await SERVERS[values.store](options)
   const { rewritesLog } = scenario.defaults
-  server = await Server.open({
+  const server = await Server.open({
     url: values.url,
     fsync,
     rewritesLog,
-    folder: serverFolder,
+    folder,
     // In a fleet, BullMQ has connections for each queue of each worker.
     processes: options.workers === undefined ? options.processes : options.workers * (values.peer ? options.queues : 1),
   })
+  serverDescription ??= await server.describe()
+  return server
 }
 
 async function measureOnServer(side, options) {
-  if (server === null || isIsolated) await replaceServer()
-  await server.clear()
-  return side.run({ ...options, server, url: server.url })
+  const runOn = (server) => server.clear().then(() => side.run({ ...options, server, url: server.url }))
+  if (!isIsolated) {
+    sharedServer ??= await openServer(newFolder())
+    return runOn(sharedServer)
+  }
+  const folder = newFolder()
+  const server = await openServer(folder)
+  const result = await runOn(server)
+  await server.stop()
+  rmSync(folder, { recursive: true, force: true })
+  return result
 }
 
 async function measureOnFile(side, options) {
@@ -127,15 +138,29 @@ async function compareBuilds() {
   for (let round = 0; round < rounds; round += 1) await runRound(round % 2 === 0 ? sides : sides.toReversed())
 }
 
-await (values.against === undefined ? runRound(sides) : compareBuilds())
+/** Runs that mostly wait can share the machine. They start in turn, because a start takes a whole core. */
+async function runTogether() {
+  // Each server has an exit listener.
+  process.setMaxListeners(0)
+  const runs = Array.from({ length: wantedRuns }, () => sides).flat()
+  await Promise.all(
+    runs.map(async ({ side, results }, index) => {
+      await sleep(index * START_GAP_MS)
+      results.push(await measure(side, options))
+    }),
+  )
+}
+
+if (values.against !== undefined) await compareBuilds()
+else await (values.together ? runTogether() : runRound(sides))
 
 function ratioReport() {
   if (ours.length === 0) return {}
-  const { higherIsBetter } = unit
-  const ratios = ours.map(({ value }, run) => (higherIsBetter ? value / theirs[run].value : theirs[run].value / value))
-  const extraRatio = extraRatios(ours, theirs, scenario.extra ?? {})
+  const [our, their] = [ours, theirs].map(sideSummary)
+  const pairs = our.runs.map((value, run) => ratioOf(value, their.runs[run], unit))
+  const extraRatio = extraRatios(our.extra ?? {}, their.extra ?? {}, scenario.extra ?? {})
   const hasInterval = values.against !== undefined && rounds > 1
-  const overall = hasInterval ? ratioOfRounds(ratios, wantedRuns) : { ratio: summary(ratios).median }
+  const overall = hasInterval ? ratioOfRounds(pairs, wantedRuns) : { ratio: ratioOf(our.median, their.median, unit) }
   return { ...overall, ...(Object.keys(extraRatio).length === 0 ? {} : { extraRatio }) }
 }
 
@@ -153,13 +178,13 @@ const report = {
         ...ratioReport(),
       }),
   ...(scenario.extra === undefined ? {} : { extraUnits: reportedUnits() }),
-  ...(server === null ? {} : { server: await server.describe() }),
+  server: serverDescription,
   commit: commitOf(root),
   version: JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).version,
   node: process.version,
   machine: { cpus: cpus().length, model: cpus()[0]?.model ?? 'unknown', memoryGb: Math.round(totalmem() / 2 ** 30) },
 }
-await server?.stop()
+await sharedServer?.stop()
 
 if (values.json) console.log(JSON.stringify(report))
 else {

@@ -10,7 +10,7 @@ const EVERYWHERE = ['everyday', ...BASIC, 'threads-noop', 'steps', 'signal', 'fa
 export const STORES = {
   memory: EVERYWHERE,
   sqlite: [...EVERYWHERE, 'cold-producer', 'compute', 'transactional'],
-  redis: [...EVERYWHERE, 'cold-producer', 'compute', 'scale', 'fleet'],
+  redis: [...EVERYWHERE, 'cold-producer', 'compute', 'media', 'scale', 'fleet'],
   postgres: [...EVERYWHERE, 'cold-producer', 'compute', 'scale', 'fleet', 'transactional', 'sustained', 'held-xmin'],
 }
 
@@ -20,7 +20,7 @@ export const PEERS = {
   sqlite: { bare: ['transactional'], piscina: ['compute'] },
   redis: {
     bullmq: ['everyday', ...BASIC, 'threads-noop', 'compute'],
-    'bullmq-defaults': ['everyday', 'cold-producer', 'compute', 'fleet'],
+    'bullmq-defaults': ['everyday', 'cold-producer', 'compute', 'media', 'fleet'],
     'bee-queue': BASIC,
     piscina: ['compute'],
   },
@@ -38,7 +38,11 @@ export const PEERS = {
 
 const SERVER_MODES = ['life', 'separate']
 const MODES = ['backlog', 'steady', 'idle', ...SERVER_MODES]
-const FLEET_NUMBERS = ['workers', 'queues', 'partitions']
+const NUMBERS = ['steps', 'processes', 'minutes', 'seconds', 'settle', 'rate', 'dead', 'rtt', 'warmup']
+const FLEET_NUMBERS = ['workers', 'queues', 'partitions', 'work', 'prefetch']
+/** The workers of a fleet share processes, which have no room for hundreds of lease threads. */
+const LEASE_THREADS_MAX = 20
+const COMPUTING = ['compute', 'media']
 const ISOLATIONS = ['thread', 'process']
 
 export const loadScenario = (name) => import(`./scenario/${name}.mjs`)
@@ -70,6 +74,10 @@ const OPTIONS = {
   workers: { type: 'string' },
   queues: { type: 'string' },
   partitions: { type: 'string' },
+  work: { type: 'string' },
+  prefetch: { type: 'string' },
+  settle: { type: 'string' },
+  together: { type: 'boolean' },
   rtt: { type: 'string' },
   minutes: { type: 'string' },
   seconds: { type: 'string' },
@@ -98,8 +106,8 @@ function checkServer({ store, scenario, fsync, url, cluster, rtt }) {
   if (rtt !== undefined && (!(store in SERVERS) || !['latency', 'fleet'].includes(scenario) || url !== undefined)) {
     usage('--rtt needs --store redis or postgres and --scenario latency or fleet, without --url')
   }
-  if (cluster && (store !== 'redis' || !['scale', 'fleet'].includes(scenario) || url !== undefined)) {
-    usage('--cluster needs --store redis and --scenario scale or fleet, without --url')
+  if (cluster && (store !== 'redis' || !['scale', 'fleet', 'media'].includes(scenario) || url !== undefined)) {
+    usage('--cluster needs --store redis and --scenario scale, fleet or media, without --url')
   }
   const known = FSYNC[store]
   if (known === undefined) {
@@ -119,7 +127,9 @@ export function parse(options, args) {
   }
 }
 
-function checkEveryday({ store, scenario, mode, quiet, keep }) {
+function checkEveryday({ store, scenario, mode, quiet, keep, together, against, url }) {
+  if (together && (!['idle', 'separate'].includes(mode) || (against ?? url) !== undefined))
+    usage('--together needs --mode idle or separate, without --against and --url')
   if (['everyday', 'cold-producer'].includes(scenario) && keep !== undefined)
     usage(`${scenario} uses the default retention, so it does not accept --keep`)
   if (scenario !== 'everyday') {
@@ -131,12 +141,12 @@ function checkEveryday({ store, scenario, mode, quiet, keep }) {
 }
 
 function checkCompute({ scenario, isolation, needs, warmup, keep }) {
-  if (warmup !== undefined && scenario !== 'compute') usage('--warmup needs --scenario compute')
+  if (warmup !== undefined && !COMPUTING.includes(scenario)) usage('--warmup needs --scenario compute or media')
   if (needs && scenario !== 'compute') usage('--needs needs --scenario compute')
-  if (scenario === 'compute' && keep !== undefined)
-    usage('compute uses the default retention, so it does not accept --keep')
+  if (COMPUTING.includes(scenario) && keep !== undefined)
+    usage(`${scenario} uses the default retention, so it does not accept --keep`)
   if (isolation === undefined) return
-  if (scenario !== 'compute') usage('--isolation needs --scenario compute')
+  if (!COMPUTING.includes(scenario)) usage('--isolation needs --scenario compute or media')
   if (!ISOLATIONS.includes(isolation)) usage(`--isolation must be one of ${among(ISOLATIONS)}`)
 }
 
@@ -212,7 +222,8 @@ export function runOptions(values, { defaults }, peer) {
   const ofScenario = {
     everyday: { mode, quiet },
     compute: { isolation, ...(values.needs && { needs: true }) },
-    fleet: { workloads },
+    media: { isolation },
+    fleet: { workloads, hasLeaseThreads: Number(values.workers ?? defaults.workers) <= LEASE_THREADS_MAX },
     'cold-producer': {},
   }[values.scenario]
   const payloadBytes = Number(values.payload ?? defaults.payloadBytes ?? 100)
@@ -226,14 +237,14 @@ export function runOptions(values, { defaults }, peer) {
     ...jobsOf(values, defaults, { concurrency, payloadBytes, peer }),
     ...(ofScenario ?? { keepCompleted: keep === '0' ? 0 : keep }),
   }
-  for (const name of ['steps', 'processes', 'minutes', 'seconds', 'rate', 'dead', 'rtt', 'warmup', ...FLEET_NUMBERS]) {
+  for (const name of [...NUMBERS, ...FLEET_NUMBERS]) {
     const wanted = values[name] ?? defaults[name]
     if (wanted !== undefined) options[name] = Number(wanted)
   }
   // Isolated runs are independent, so a round of --against needs only one.
   const runs = Number(values.runs ?? defaults.runs ?? (defaults.isIsolated && values.against !== undefined ? 1 : 5))
   for (const [name, value] of [...Object.entries(options), ['runs', runs]]) {
-    if (typeof value !== 'number' || name === 'keepCompleted') continue
+    if (typeof value !== 'number' || name === 'keepCompleted' || (name === 'prefetch' && value === 0)) continue
     if (!Number.isInteger(value) || value < 1)
       usage(`--${name === 'payloadBytes' ? 'payload' : name} must be a whole number above 0`)
   }

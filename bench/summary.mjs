@@ -1,4 +1,4 @@
-// Summarises benchmark runs: the median of each side's figures, and the median ratio of paired runs.
+// Summarises benchmark runs: the median of each side's figures, and the ratios between the sides.
 
 export function summary(runs) {
   const sorted = [...runs].sort((a, b) => a - b)
@@ -32,21 +32,13 @@ export function quantile(values, share) {
 /** The result of a run with many samples. */
 export const distribution = (times) => ({ value: quantile(times, 0.5), extra: { p99: quantile(times, 0.99) } })
 
-/**
- * Returns the median ratio for each extra figure that both sides report and that has `higherIsBetter` in `units`. A
- * ratio above 1 means that Holdfast is better.
- */
+/** A ratio above 1 means that Holdfast is better. */
+export const ratioOf = (ours, theirs, { higherIsBetter }) => (higherIsBetter ? ours / theirs : theirs / ours)
+
+/** Returns the ratio for each extra figure that both sides report and that has `higherIsBetter` in `units`. */
 export function extraRatios(ours, theirs, units) {
-  const both = Object.entries(units).filter(
-    ([key, { higherIsBetter }]) =>
-      higherIsBetter !== undefined && valuesOf(ours, key).length > 0 && valuesOf(theirs, key).length > 0,
-  )
-  return Object.fromEntries(
-    both.map(([key, { higherIsBetter }]) => {
-      const pairs = ours.map((our, run) => [our.extra[key], theirs[run].extra[key]])
-      return [key, summary(pairs.map(([our, their]) => (higherIsBetter ? our / their : their / our))).median]
-    }),
-  )
+  const both = Object.entries(units).filter(([key, unit]) => 'higherIsBetter' in unit && key in ours && key in theirs)
+  return Object.fromEntries(both.map(([key, unit]) => [key, ratioOf(ours[key], theirs[key], unit)]))
 }
 
 /** Student's t for a two-sided 95 % interval, from 1 degree of freedom. The last value also covers larger samples. */

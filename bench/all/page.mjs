@@ -1,6 +1,7 @@
 // Renders the stored results into docs/performance.md and the README. Rows without one are left out.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { ratioOf } from '../summary.mjs'
 import { PLAN } from './plan.mjs'
 
 export const RESULT = 'bench/result.json'
@@ -27,8 +28,10 @@ function peerName(peer) {
 }
 
 /** Rounds to three significant digits, because a fourth is not reproducible. */
+const round = (value) => Number(Number(value).toPrecision(3))
+
 export function figure(value) {
-  const rounded = Number(Number(value).toPrecision(Math.abs(value) < 1 ? 2 : 3))
+  const rounded = round(value)
   if (rounded >= 1e6) return `${rounded / 1e6} M`
   return rounded >= 1e3 ? `${rounded / 1e3} k` : String(rounded)
 }
@@ -37,47 +40,65 @@ export function figure(value) {
 const wrapped = (text, indent = '') => text.match(/\S.{0,117}(?= |$)/g).join(`\n${indent}`)
 const distinct = (values) => [...new Set(values)]
 
-/** A difference is within the noise unless the same side wins every pair of runs. */
-const isTie = ({ runs = [] }, peer) => distinct(runs.map((run, index) => Math.sign(run - peer.runs[index]))).length > 1
+/** Two figures tie unless the larger is at least this many times the smaller. */
+const WIN_FACTOR = 1.1
+const TIE_RULE = `A ratio is the quotient of the two figures, and above 1 if Holdfast did better. It is a tie unless one figure is at least ${WIN_FACTOR} times the other.`
 
-function linesOf({ id, store, scenario, label, p50Label, report }) {
-  const { ours, peer, unit, ratio, extraRatio, mode } = report
-  const common = { id, store: NAMES[store], scenario, peer: peer && peerName(peer) }
-  const cell = ({ median, extra }) =>
-    `${figure(median)} ${unit}${mode === 'backlog' ? `, ${figure(extra.throughput)} jobs/s` : ''}`
-  const main = {
-    ...common,
-    label,
-    ours: cell(ours),
-    theirs: peer && cell(peer),
-    ratio,
-    isTie: peer && isTie(ours, peer),
+/** Uses the printed figures, so that a reader can check the ratio. `outcome` is 1 for a win, 0 for a tie, or -1. */
+function compare(ours, theirs, unit) {
+  const ratio = ratioOf(round(ours), round(theirs), { higherIsBetter: /^(jobs|steps)\/s$/.test(unit) })
+  return { ratio, outcome: Math.max(ratio, 1 / ratio) < WIN_FACTOR ? 0 : Math.sign(ratio - 1) }
+}
+
+function linesOf({ id, store, scenario, label, second, source, report }) {
+  const { ours, peer, mode } = report
+  const lineOf = (unit, read) => {
+    // The throughput of a Redis backlog is timed until the last handler, so it would leave out the archive.
+    const rate = ({ extra }) => (mode === 'backlog' && store !== 'redis' ? `, ${figure(extra.throughput)} jobs/s` : '')
+    const cell = (side) => `${figure(read(side))} ${unit}${rate(side)}`
+    const comparison = peer && { peer: peerName(peer), theirs: cell(peer), ...compare(read(ours), read(peer), unit) }
+    return { id, label, store: NAMES[store], scenario, source, ours: cell(ours), ...comparison }
   }
-  if (p50Label === undefined) return [main]
-  const p50 = ({ extra }) => `${figure(extra.p50)} ms p50`
-  return [
-    main,
-    { ...common, id: `${id}/p50`, label: p50Label, ours: p50(ours), theirs: p50(peer), ratio: extraRatio.p50 },
-  ]
+  const main = lineOf(report.unit, ({ median }) => median)
+  if (second === undefined) return [main]
+  const { key, unit } = second
+  return [main, { ...lineOf(unit, ({ extra }) => extra[key]), id: `${id}/${key}`, label: second.label }]
 }
 
 function table(title, lines) {
   if (lines.length === 0) return ''
-  const text = ({ store, label, ours, peer, theirs, ratio }) =>
-    `| ${store}, ${label} | ${ours} | ${peer === undefined ? '|' : `${peer}: ${theirs} | ${figure(ratio)}`} |`
-  return [`| ${title} | Holdfast | Compared with | Ratio |`, '|---|---|---|--:|', ...lines.map(text)].join('\n')
+  const comparison = ({ peer, theirs, ratio, outcome }) =>
+    peer === undefined ? '|' : `${peer}: ${theirs} | ${ratio.toFixed(2)}${outcome === 0 ? ' (tie)' : ''}`
+  const text = (line) => `| ${line.store}, ${line.label} | ${line.ours} | ${comparison(line)} | ${line.source} |`
+  const header = [`| ${title} | Holdfast | Compared with | Ratio | Source |`, '|---|---|---|--:|---|']
+  return [...header, ...lines.map(text)].join('\n')
 }
 
-function conditions(reports) {
-  if (reports.length === 0) return ''
+const originOf = ({ version, commit, machine }) =>
+  `Holdfast ${version} at commit ${commit}, on ${machine.cpus} cores (${machine.model}) with ${machine.memoryGb} GB`
+
+/** Rows can be measured separately, so each gets a letter that stands for its commit and machine. */
+function withSources(rows) {
+  const origins = distinct(rows.map(({ report }) => originOf(report)))
+  const letterOf = (report) => String.fromCharCode('A'.charCodeAt(0) + origins.indexOf(originOf(report)))
+  return rows.map((row) => ({ ...row, source: letterOf(row.report) }))
+}
+
+function sourceList(rows) {
   const parts = [
-    ({ machine }) => `${machine.cpus} cores (${machine.model}) with ${machine.memoryGb} GB`,
-    ({ commit }) => `commit ${commit}`,
+    originOf,
     ({ node }) => `Node ${node.slice(1)}`,
     ({ store, server }) => server && `${NAMES[store]} ${server[store].split(' ')[0]}`,
     ({ peer }) => peer && `${libraryOf(peer)} ${peer.version}`,
   ]
-  return wrapped(`Measured on ${distinct(parts.flatMap((part) => reports.map(part)).filter(Boolean)).join(', ')}.`)
+  const itemOf = (letter) => {
+    const reports = rows.filter(({ source }) => source === letter).map(({ report }) => report)
+    const facts = distinct(parts.flatMap((part) => reports.map(part)).filter(Boolean))
+    return wrapped(`- **Source ${letter}:** ${facts.join(', ')}.`, '  ')
+  }
+  return distinct(rows.map(({ source }) => source))
+    .map(itemOf)
+    .join('\n')
 }
 
 /** What a row measures, in the words of the README. The first pattern that matches its id applies. */
@@ -87,9 +108,11 @@ const SUBJECTS = [
   [/cold-producer/, 'Startup time'],
   [/steady|low-rate/, 'CPU time at low rates'],
   [/everyday/, 'CPU time in a backlog'],
-  [/compute\/small/, 'Small compute jobs'],
-  [/compute/, 'Large compute jobs'],
+  [/media/, 'Large compute jobs with the archive'],
+  [/compute\/small/, 'Small compute jobs before archiving'],
+  [/compute/, 'Large compute jobs before archiving'],
   [/network|cluster/, 'Throughput across a network'],
+  [/unbatched|serverCpu/, 'Server CPU time in a fleet'],
   [/fleet/, 'Store calls in a fleet'],
   [/steps/, 'Workflow steps'],
   [/./, 'Empty jobs'],
@@ -100,28 +123,39 @@ function winners(lines) {
   const compared = lines.filter(({ peer }) => peer !== undefined && peer !== NO_QUEUE)
   if (compared.length === 0) return ''
   const subjectOf = ({ id }) => SUBJECTS.find(([pattern]) => pattern.test(id))[1]
-  const outcomeOf = ({ isTie, ratio }) => (isTie ? 0 : Math.sign(ratio - 1))
   const rows = distinct(compared.map(subjectOf)).map((subject) => {
     const own = compared.filter((line) => subjectOf(line) === subject)
-    const peers = (outcome) => distinct(own.filter((line) => outcomeOf(line) === outcome).map(({ peer }) => peer))
+    const peers = (outcome) => distinct(own.filter((line) => line.outcome === outcome).map(({ peer }) => peer))
     return `| ${[subject, ...[1, 0, -1].map((outcome) => peers(outcome).join(', '))].join(' | ')} |`
   })
   return ['| Who wins | Holdfast beats | Ties with | Loses to |', '|---|---|---|---|', ...rows].join('\n')
 }
 
-const HEADLINE = /^redis\/compute\/(small|large)$|\/everyday\/(backlog|bullmq)$|\/fleet\/(network|limited)$/
-const WORKLOADS = { compute: 'Compute', everyday: 'Everyday', fleet: 'Fleet' }
+const HEADLINE =
+  /^redis\/(compute\/small|media\/single)$|\/everyday\/(backlog|bullmq)$|\/fleet\/(network|unbatched|limited\/.*)$/
+const WORKLOADS = { compute: 'Compute', media: 'Compute', everyday: 'Everyday', fleet: 'Fleet' }
+
+const batchedMs = ({ serverCpu, enqueueServerCpu }) => (serverCpu + enqueueServerCpu) / 1_000
+
+/** The row, the label, and the server's CPU time per job in milliseconds. */
+const CAPACITIES = [
+  ['redis/fleet/unbatched', 'unbatched', (extra) => extra['unbatched.jobCpu']],
+  ['redis/fleet/unbatched', 'unbatched, with a rate limit', (extra) => extra['below-limit.jobCpu']],
+  ['redis/everyday/backlog', 'batched', batchedMs],
+  ['postgres/everyday/steady', 'unbatched', ({ serverCpu }) => serverCpu / 1_000],
+  ['postgres/everyday/backlog', 'batched', batchedMs],
+]
 
 function serverCapacity(rows) {
-  const backlogs = rows.filter(({ id, report }) => id.endsWith('/everyday/backlog') && report.server !== undefined)
-  const rates = backlogs.map(({ store, report }) => {
-    const { serverCpu, enqueueServerCpu } = report.ours.extra
-    return `${figure(1e6 / (serverCpu + enqueueServerCpu))} jobs per second on ${NAMES[store]}`
+  const lines = CAPACITIES.flatMap(([id, label, msOf]) => {
+    const row = rows.find((each) => each.id === id)
+    if (row === undefined) return []
+    const ms = round(msOf(row.report.ours.extra))
+    return `| ${NAMES[row.store]}, ${label} | ${ms} ms | ${figure(1_000 / ms)} | ${row.source} |`
   })
-  if (rates.length === 0) return ''
-  return wrapped(
-    `With everyday jobs, \`enqueueMany\` and default settings, one server core handles ${rates.join(', and ')}.`,
-  )
+  if (lines.length === 0) return ''
+  const header = '| Capacity for everyday jobs | Server CPU/job | Jobs/s per server core | Source |'
+  return [header, '|---|--:|--:|---|', ...lines].join('\n')
 }
 
 function between(file, blocks) {
@@ -133,24 +167,25 @@ function between(file, blocks) {
 
 /** Returns the new text of each generated file, keyed by its path relative to `root`. */
 export function filesOf(stored, root) {
-  const rows = PLAN.filter(({ id }) => id in stored).map((row) => ({ ...row, ...stored[row.id] }))
+  const rows = withSources(PLAN.filter(({ id }) => id in stored).map((row) => ({ ...row, ...stored[row.id] })))
   const lines = rows.flatMap(linesOf)
   const everyday = lines.filter(({ scenario }) => scenario === 'everyday' || scenario === 'cold-producer')
-  const compute = lines.filter(({ scenario }) => scenario === 'compute')
+  const compute = lines.filter(({ scenario }) => scenario === 'compute' || scenario === 'media')
   const fleet = lines.filter(({ scenario }) => scenario === 'fleet')
   const others = lines.filter((line) => ![...everyday, ...compute, ...fleet].includes(line))
   const headlines = lines
     .filter(({ id }) => HEADLINE.test(id))
     .map((line) => ({ ...line, store: `${WORKLOADS[line.scenario]}: ${line.store}` }))
   const blocks = {
-    'README.md': [table('Workload', headlines), winners(lines)],
+    'README.md': [table('Workload', headlines), winners(lines), wrapped(TIE_RULE)],
     'docs/performance.md': [
+      wrapped(TIE_RULE),
       table('Compute jobs', compute),
       table('Everyday jobs', everyday),
       table('Fleets', fleet),
       table('Empty handlers', others),
       serverCapacity(rows),
-      conditions(rows.map(({ report }) => report)),
+      sourceList(rows),
     ],
   }
   return Object.fromEntries(Object.entries(blocks).map(([path, each]) => [path, between(join(root, path), each)]))

@@ -1,5 +1,5 @@
 // The libraries that run compute jobs. Each is imported on demand, so a worker's heap includes only its own library.
-// `work` starts a worker, and returns a function that stops it. `open` returns a client of the side's store.
+// `work` starts a worker, and returns its `stop` and `archive`. `open` returns a client of the side's store.
 import { randomBytes } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 
@@ -33,14 +33,20 @@ const holdfast = {
     const worker = await hf.worker({ ...size, handlers: [handler] })
     worker.on('completed', onCompleted)
     worker.on('failed', onError)
-    return () => hf.close()
+    return { stop: () => hf.close(), archive: () => hf.maintain() }
   },
 }
 
+async function bullmqOnCluster(url) {
+  const { Cluster } = await import('ioredis')
+  const connection = new Cluster(url.split('//')[1].split(','), { redisOptions: { maxRetriesPerRequest: null } })
+  return { connection, prefix: '{bull}' }
+}
+
 const bullmq = (connectionOf) => ({
-  async open({ url }) {
+  async open({ url, cluster }) {
     const { Queue } = await import('bullmq')
-    const queue = new Queue(QUEUE, { connection: { url } })
+    const queue = new Queue(QUEUE, cluster ? await bullmqOnCluster(url) : { connection: { url } })
     return {
       add: async (input) => (await queue.add(QUEUE, { ...input, bytes: input.bytes.toString('base64') })).id,
       result: async (id) => Buffer.from((await queue.getJob(id)).returnvalue, 'base64'),
@@ -48,13 +54,14 @@ const bullmq = (connectionOf) => ({
       close: () => queue.close(),
     }
   },
-  async work({ url, concurrency, isolation }, { onCompleted, onError }) {
+  async work({ url, cluster, concurrency, isolation }, { onCompleted, onError }) {
     const { Worker } = await import('bullmq')
-    const settings = { connection: await connectionOf(url), concurrency, useWorkerThreads: isolation === 'thread' }
+    const store = cluster ? await bullmqOnCluster(url) : { connection: await connectionOf(url) }
+    const settings = { ...store, concurrency, useWorkerThreads: isolation === 'thread' }
     const worker = new Worker(QUEUE, BULLMQ_HANDLER, settings)
     worker.on('completed', onCompleted)
     worker.on('failed', (_job, error) => onError(error))
-    return () => worker.close()
+    return { stop: () => worker.close() }
   },
 })
 
@@ -67,7 +74,7 @@ const piscina = {
     // Piscina clones the input when it hands a task to a thread, so waiting tasks cost no copy.
     const input = randomInput(options)
     for (let index = 0; index < backlog; index += 1) pool.run(input).then(onCompleted, onError)
-    return () => pool.destroy()
+    return { stop: () => pool.destroy() }
   },
 }
 

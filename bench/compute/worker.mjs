@@ -25,4 +25,4 @@ async function onCompleted() {
 
 process.on('disconnect', () => process.exit(1))
 const watchdog = setTimeout(() => onError(`${side} stalled after ${completed} of ${backlog} jobs`), STALL_MS)
-const stop = await SIDES[side].work(options, { onCompleted, onError })
+const { stop } = await SIDES[side].work(options, { onCompleted, onError })

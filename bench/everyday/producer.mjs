@@ -1,9 +1,10 @@
 // The producer of the `everyday` modes that enqueue from another process. Its parent calls these commands.
+import { serveCommands } from '../command-process.mjs'
 import { enqueueAtRate, enqueueInBatches, orders, WARM_UP_JOBS } from './input.mjs'
 import { SIDES } from './sides.mjs'
 
 const options = JSON.parse(process.argv[2])
-const { side, mode, jobs, rate, payloadBytes } = options
+const { side, mode, jobs, rate, seconds, settle = seconds, payloadBytes } = options
 const inputs = orders(jobs, payloadBytes)
 let queue
 let cpuAtStart
@@ -11,19 +12,16 @@ let cpuAtStart
 const commands = {
   async prepare() {
     queue = await SIDES[side].open(options)
-    return {}
   },
   async warmUp() {
     for (const input of orders(WARM_UP_JOBS, payloadBytes)) await queue.add(input)
-    // V8 shrinks its heaps about 8 s after the start, which costs as much as many jobs. Waiting for that without jobs
+    // V8 shrinks its heaps during the first 25 s, which costs as much as many jobs. Waiting for that without jobs
     // would let idle connections close.
-    await enqueueAtRate(queue, inputs, rate)
-    return {}
+    await enqueueAtRate(queue, orders(rate * settle, payloadBytes), rate)
   },
   async run() {
     cpuAtStart = process.cpuUsage()
     await (mode === 'life' ? enqueueInBatches(queue, inputs) : enqueueAtRate(queue, inputs, rate))
-    return {}
   },
   usage() {
     const { user, system } = process.cpuUsage(cpuAtStart)
@@ -31,5 +29,4 @@ const commands = {
   },
 }
 
-process.on('message', async (name) => process.send(await commands[name]()))
-process.on('disconnect', () => process.exit())
+serveCommands(commands)

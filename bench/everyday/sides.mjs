@@ -20,6 +20,7 @@ async function holdfast({ scenario, url, concurrency }) {
     addMany: (inputs) => hf.enqueueMany(inputs.map((input) => ({ job, input }))),
     start: (handler) =>
       hf.worker({ concurrency, handlers: [handle(job, (input, ctx) => handler(input, reporter(ctx)))] }),
+    archive: () => hf.maintain(),
     waiting: async () => (await hf.stats()).counts.queued,
     completed: async () => (await hf.stats()).counts.completed,
     close: () => hf.close(),

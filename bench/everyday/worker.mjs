@@ -1,6 +1,7 @@
 // The measured process of the `everyday` scenario. Its parent calls the commands at the end of this file.
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { serveCommands } from '../command-process.mjs'
 import { machineTime } from '../machine-time.mjs'
 import { quantile } from '../summary.mjs'
 import { enqueueAtRate, fill, orderOf, orders, WARM_UP_JOBS } from './input.mjs'
@@ -12,7 +13,7 @@ const STALL_MS = 60_000
 const MB = 2 ** 20
 
 const options = JSON.parse(process.argv[2])
-const { side, store, mode, quiet, jobs, rate, seconds, payloadBytes } = options
+const { side, store, mode, quiet, jobs, rate, seconds, settle = seconds, payloadBytes } = options
 const latencies = []
 let queue
 let cpuAtStart
@@ -87,14 +88,12 @@ const commands = {
   async prepare() {
     queue = await SIDES[side].open(options)
     measuredPart = await MODES[mode]()
-    return {}
   },
   /** Handles the warm-up jobs of a separate producer. */
   async warmUp() {
-    await handleAll(WARM_UP_JOBS + jobs)
+    await handleAll(WARM_UP_JOBS + rate * settle)
     await sleep(REST_MS)
     latencies.length = 0
-    return {}
   },
   async run() {
     cpuAtStart = process.cpuUsage()
@@ -102,6 +101,7 @@ const commands = {
     await measuredPart()
     return { elapsed: performance.now() - startedAt }
   },
+  archive: () => queue.archive?.(),
   usage() {
     const { user, system } = process.cpuUsage(cpuAtStart)
     const latency = latencies.length > 0 && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }
@@ -110,6 +110,4 @@ const commands = {
   counts: async () => ({ completed: await queue.completed(enqueued), enqueued, handled }),
 }
 
-// A command that fails ends this process, which fails the run.
-process.on('message', async (name) => process.send(await commands[name]()))
-process.on('disconnect', () => process.exit())
+serveCommands(commands)

@@ -1,8 +1,10 @@
 // The commands of one member of a fleet, which holds either the producer or many workers.
+import { orderOf } from '../everyday/input.mjs'
 import { SIDES } from './sides.mjs'
 
 /** After its event loop was blocked, a worker does not rely on its peers for this long (see `claim-timer.ts`). */
 const DISTRUST_MS = 60_000
+const EVERYDAY_BYTES = 3_000
 
 /** Returns a function that runs a command, and resolves with the job runs since the last command. */
 export function commandRunner(options, { now, sleep, connect }) {
@@ -12,15 +14,17 @@ export function commandRunner(options, { now, sleep, connect }) {
   let producer
   let blockedAt = Number.NEGATIVE_INFINITY
 
-  async function handler({ id, dueAt, workMs }, scheduledFor) {
+  async function handler({ id, dueAt, workMs, items }, scheduledFor, report) {
     const latency = now() - (dueAt ?? Number(scheduledFor))
     if (workMs > 0) await sleep(workMs)
+    if (items !== undefined) await report()
     runs.push({ id, latency })
+    return items && { count: items.length }
   }
 
-  const withInput = ({ id, workMs, ...job }) => ({
+  const withInput = ({ id, workMs, isEveryday, ...job }) => ({
     ...job,
-    input: { id, workMs, dueAt: now() + (job.delay ?? 0), pad },
+    input: { id, workMs, dueAt: now() + (job.delay ?? 0), ...(isEveryday ? orderOf(EVERYDAY_BYTES) : { pad }) },
   })
 
   const commands = {
@@ -35,6 +39,10 @@ export function commandRunner(options, { now, sleep, connect }) {
     },
     add: (job) => producer.add(withInput(job)),
     addMany: (jobs) => producer.addMany(jobs.map(withInput)),
+    async addInTurn(jobs) {
+      for (const job of jobs) await commands.add(job)
+    },
+    archive: () => producer.archive?.(),
     limit: (limit) => producer.limit(limit),
     schedule: (ids) => Promise.all(ids.map(producer.schedule)),
     async unschedule(ids) {

@@ -10,6 +10,8 @@ export const times = (length, make) => Array.from({ length }, (_, index) => make
 export class Fleet {
   /** The id and the start latency of each job whose handler has finished. */
   runs = []
+  /** True once enough jobs have finished for Redis to archive them. */
+  hasHistory = false
   #unfinished = new Set()
   #jobCount = 0
   #members

@@ -1,12 +1,14 @@
 // The libraries that run in a fleet. `startWorker` and `openProducer` each open a client with its own connections.
 // A job is `{ queue, service, key, delay, isOrdered, input }`, where `queue` and `service` are indexes.
+// A worker calls `handler(input, scheduledFor, report)`, where `report` stores progress and a log line.
 
 const STREAM = 'events'
+const LOG_LINE = 'checked'
 
 const queueNames = ({ kind, queues }) => Array.from({ length: queues }, (_, index) => `${kind}-${index}`)
 
 async function holdfast(options, connectOnHost) {
-  const { url, namespace, kind, concurrency, partitions } = options
+  const { url, namespace, kind, concurrency, partitions, prefetch, hasLeaseThreads } = options
   const { connect: connectInRealTime, defineJob, handle } = await import('../holdfast.mjs')
   const connect = connectOnHost ?? connectInRealTime
   const queues = queueNames(options)
@@ -14,8 +16,11 @@ async function holdfast(options, connectOnHost) {
   const settings = { namespace, ...(kind === 'topic' && { topics: { [queues[0]]: { partitions } } }) }
   // A connection attempt can time out while hundreds of clients start on one machine.
   const open = () => connect(url, settings).catch(() => connect(url, settings))
-  // Hundreds of clients share a process, which has no room for a lease thread for each of them.
-  const withoutThread = { maxBlocked: 0 }
+  const threadOptions = hasLeaseThreads ? {} : { maxBlocked: 0 }
+  const reporter = (ctx) => () => {
+    ctx.log.info(LOG_LINE)
+    return ctx.progress(0.5)
+  }
 
   function entryOf({ queue = 0, service = 0, key, delay, isOrdered, input }) {
     const place = kind === 'topic' ? { topic: queues[0], key } : { queue: queues[queue] }
@@ -27,10 +32,10 @@ async function holdfast(options, connectOnHost) {
       const hf = await open()
       if (kind === 'stream') {
         const consume = (events) => Promise.all(events.map(({ value }) => handler(value)))
-        return hf.stream(STREAM, { partitions }).consume('readers', consume, withoutThread)
+        return hf.stream(STREAM, { partitions }).consume('readers', consume, threadOptions)
       }
-      const handlers = [handle(types[service], (input, ctx) => handler(input, ctx.scheduledFor))]
-      const worker = await hf.worker({ queues, concurrency, handlers, ...withoutThread })
+      const handlers = [handle(types[service], (input, ctx) => handler(input, ctx.scheduledFor, reporter(ctx)))]
+      const worker = await hf.worker({ queues, concurrency, handlers, prefetch, ...threadOptions })
       worker.on('blocked', onBlocked)
       return worker
     },
@@ -43,6 +48,7 @@ async function holdfast(options, connectOnHost) {
         add: (job) => stream?.publish('event', job.input, { key: job.key }) ?? enqueue(entryOf(job)),
         addMany: (jobs) => hf.enqueueMany(jobs.map(entryOf)),
         limit: (limit) => hf.setPolicy(queues[0], { rate: limit === null ? null : { limit, per: '1s' } }),
+        archive: () => hf.maintain(),
         schedule: (id) => hf.schedule(id, scheduled, {}, { every: '1s' }),
         unschedule: (id) => hf.unschedule(id),
       }
@@ -68,8 +74,9 @@ async function bullmq(options) {
   return {
     startWorker(_service, handler) {
       const settings = { connection: open({ migrate: false }), concurrency }
+      const reporter = (job) => () => Promise.all([job.log(LOG_LINE), job.updateProgress(50)])
       // The id of a scheduled job ends with its due time.
-      const processor = (job) => handler(job.data, job.id.split(':').at(-1))
+      const processor = (job) => handler(job.data, job.id.split(':').at(-1), reporter(job))
       return Promise.all(names.map((name) => new Worker(name, processor, settings, backend).waitUntilReady()))
     },
     async openProducer() {

@@ -7,12 +7,17 @@ const LEAD_SECONDS = 1
 /** Workers take longer to adapt to due times that they compete for. */
 const TIMED_LEAD_SECONDS = 3
 const DELAY_MS = 1_000
-const BACKLOG_WORK_MS = 20
+/** Exceeds the 8 MB of finished jobs at which a Redis queue starts its archive. */
+const HISTORY_JOBS = 3_500
+const UNREACHED_RATE = 1_000_000
 const BUSY_JOBS_PER_SECOND = 300
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2
 
 /** Spreads indexes evenly between 0 and 1, in the same way for every run. */
 const scatter = (index) => (index * GOLDEN_RATIO) % 1
+
+/** Jobs of equal length finish together and share their calls, which real jobs rarely do. */
+const varied = (meanMs, index) => 2 * meanMs * scatter(index)
 
 function addBacklog(fleet, count, fieldsOf = () => ({})) {
   const jobs = times(count, (index) => fleet.newJob(fieldsOf(index)))
@@ -35,8 +40,32 @@ async function steady(fleet, measure, fields = {}) {
 }
 
 async function backlog(fleet, measure) {
-  await addBacklog(fleet, fleet.options.jobs, () => ({ workMs: BACKLOG_WORK_MS }))
+  await addBacklog(fleet, fleet.options.jobs, (index) => ({ workMs: varied(fleet.options.work, index) }))
   await measure(() => fleet.drain())
+  return []
+}
+
+/** Everyday jobs from single enqueues to the archive. With one slot per worker, no two jobs share a call. */
+async function unbatched(fleet, measure) {
+  const { store, jobs, work } = fleet.options
+  async function finish() {
+    await fleet.drain()
+    if (store === 'redis') await fleet.producer.call('archive')
+  }
+  if (!fleet.hasHistory) {
+    await addBacklog(fleet, HISTORY_JOBS, () => ({ isEveryday: true }))
+    await finish()
+    fleet.hasHistory = true
+  }
+  const singles = times(jobs, (index) => fleet.newJob({ isEveryday: true, workMs: varied(work, index) }))
+  await measure(() => fleet.producer.call('addInTurn', singles).then(finish))
+  return []
+}
+
+async function belowLimit(fleet, measure) {
+  await fleet.producer.call('limit', UNREACHED_RATE)
+  await unbatched(fleet, measure)
+  await fleet.producer.call('limit', null)
   return []
 }
 
@@ -71,13 +100,16 @@ async function quiet(fleet, measure) {
   const slots = workers * concurrency
   const meanMs = (1_000 * slots) / BUSY_JOBS_PER_SECOND
   const count = slots + BUSY_JOBS_PER_SECOND * (LEAD_SECONDS + seconds)
-  await addBacklog(fleet, count, (index) => ({ workMs: 2 * meanMs * scatter(index) }))
+  await addBacklog(fleet, count, (index) => ({ workMs: varied(meanMs, index) }))
   return steady(fleet, measure, { queue: queues - 1 })
 }
 
 const steadyWith = (fields) => (fleet, measure) => steady(fleet, measure, fields)
 
-/** Workloads of one `kind` share a fleet. `main` names the main figure. `hasPeer` is set if BullMQ has the feature. */
+/**
+ * Workloads of one `kind` share a fleet. `main` names the main figure. `hasPeer` is set if BullMQ has the feature, and
+ * `warmsUp` if the workload has a warm-up of its own.
+ */
 export const WORKLOADS = {
   idle: { main: 'idleCalls', hasPeer: true },
   plain: { kind: 'queue', main: 'calls', hasPeer: true, run: steady },
@@ -85,6 +117,8 @@ export const WORKLOADS = {
   limited: { kind: 'queue', main: 'calls', hasPeer: true, run: limited },
   scheduled: { kind: 'queue', main: 'calls', hasPeer: true, run: scheduled },
   backlog: { kind: 'queue', main: 'throughput', hasPeer: true, run: backlog },
+  unbatched: { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: unbatched },
+  'below-limit': { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: belowLimit },
   sequences: { kind: 'queue', main: 'calls', run: steadyWith({ isOrdered: true }) },
   quiet: { kind: 'queue', main: 'p99', run: quiet },
   services: { kind: 'services', main: 'p99', run: steady },

@@ -1,15 +1,16 @@
 // Jobs as applications have them, with default settings. Each has 3 kB of input, waits 5 ms, reports progress, logs a
 // line and returns a result. The wait limits throughput, so the main figure is CPU time: Node plus the server.
-import { fork } from 'node:child_process'
-import { once } from 'node:events'
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { startProcess } from '../command-process.mjs'
 import { fill } from '../everyday/input.mjs'
 import { SIDES } from '../everyday/sides.mjs'
 import { peerVersion } from '../setup.mjs'
 import { costs, perSecond, prove } from './shared.mjs'
 
+const WORKER = new URL('../everyday/worker.mjs', import.meta.url)
+const PRODUCER = new URL('../everyday/producer.mjs', import.meta.url)
 const ACK_WAIT_MS = 300
 const MAX_ACK_WAITS = 100
 
@@ -40,26 +41,8 @@ export const extra = {
   finishedBytes: lower('store bytes/job after the run'),
 }
 
-/** `role` is 'worker' or 'producer'. */
-function startProcess(role, { server: _, ...options }) {
-  const child = fork(new URL(`../everyday/${role}.mjs`, import.meta.url), [JSON.stringify(options)])
-  const exited = once(child, 'exit').then(() => [null])
-  return {
-    async call(command) {
-      child.send(command)
-      const [reply] = await Promise.race([once(child, 'message'), exited])
-      if (reply === null) throw new Error(`everyday: the ${options.side} ${role} exited during '${command}'`)
-      return reply
-    },
-    stop() {
-      if (child.connected) child.disconnect()
-      return exited
-    },
-  }
-}
-
 /** Fails unless every handler ran once and the store has recorded every job as completed. */
-async function measureWorker(worker, { server, mode, jobs }, producer) {
+async function measureWorker(worker, { server, store, mode, jobs }, producer) {
   await worker.call('prepare')
   if (producer !== undefined) await Promise.all([worker.call('warmUp'), producer.call('warmUp')])
   const serverCosts = await server?.watch()
@@ -67,6 +50,8 @@ async function measureWorker(worker, { server, mode, jobs }, producer) {
   // The last acknowledgements are part of the cost. Counting the jobs is not, so it comes after reading the CPU time.
   for (let waits = 1; ; waits += 1) {
     await sleep(ACK_WAIT_MS)
+    // A worker archives once a minute, and a backlog drains sooner than that.
+    if (store === 'redis' && (mode === 'backlog' || mode === 'life')) await worker.call('archive')
     const { cpu, ...usage } = await worker.call('usage')
     const divisor = mode === 'idle' ? (elapsed + waits * ACK_WAIT_MS) / 1_000 : jobs
     const cost = { nodeCpu: cpu / divisor, ...(await serverCosts?.(divisor)) }
@@ -82,12 +67,12 @@ async function measureWorker(worker, { server, mode, jobs }, producer) {
 }
 
 function inNewProcess(options, producer) {
-  const worker = startProcess('worker', options)
+  const worker = startProcess(WORKER, options)
   return measureWorker(worker, options, producer).finally(worker.stop)
 }
 
 async function withProducer(options, use) {
-  const producer = startProcess('producer', options)
+  const producer = startProcess(PRODUCER, options)
   try {
     await producer.call('prepare')
     return await use(producer)

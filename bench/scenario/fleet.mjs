@@ -9,6 +9,8 @@ import { quantile } from '../summary.mjs'
 /** Workers learn of each other with their next heartbeat, within 5 s, and then divide partitions and periodic tasks. */
 const SETTLE_MS = 7_000
 const LONE_SETTLE_MS = 1_000
+/** One percent of a core, in milliseconds of CPU time per second. */
+const MS_PER_PERCENT = 10
 
 const FIGURES = {
   throughput: { name: 'jobs/s', higherIsBetter: true },
@@ -19,6 +21,7 @@ const FIGURES = {
   idleCalls: { name: 'calls/s', higherIsBetter: false },
   idleBytes: { name: 'bytes/s', higherIsBetter: false },
   serverCpu: { name: '% of a core', higherIsBetter: false },
+  jobCpu: { name: 'ms of server CPU/job', higherIsBetter: false },
   connections: { name: 'connections', higherIsBetter: false },
   p50: { name: 'ms p50', higherIsBetter: false },
   p99: { name: 'ms p99', higherIsBetter: false },
@@ -36,9 +39,11 @@ export const defaults = {
   partitions: 32,
   concurrency: 6,
   jobs: 500,
+  work: 20,
   rate: 20,
   seconds: 5,
   runs: 1,
+  rewritesLog: false,
   warmUp: false,
   isIsolated: true,
 }
@@ -69,6 +74,7 @@ async function runWorkload(name, setup, idle) {
     bytes: bytes / jobs,
     ...(idle && { addedCalls: (calls - idle.calls) / jobs, addedBytes: (bytes - idle.bytes) / jobs }),
     serverCpu,
+    jobCpu: (serverCpu * MS_PER_PERCENT) / jobs,
     ...(runs.length > 0 && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }),
   }
 }
@@ -80,7 +86,8 @@ async function runFleet(setup) {
   await fleet.start()
   // A queue that has never had a job needs no maintenance, which would understate the idle cost.
   await fleet.producer.call('add', fleet.newJob())
-  await fleet.host.sleep(workers === 1 ? LONE_SETTLE_MS : SETTLE_MS)
+  if (!workloads.every((name) => WORKLOADS[name].warmsUp))
+    await fleet.host.sleep(workers === 1 ? LONE_SETTLE_MS : SETTLE_MS)
   await fleet.drain()
   await fleet.recover()
   const rows = []

@@ -45,30 +45,53 @@ test('the published figures are the stored results, each from five runs of its p
   for (const [path, text] of Object.entries(filesOf(stored, root))) {
     expect(read(root, path), `${path} is what npm run bench -- --all --page writes`).toBe(text)
   }
-  expect([0.644, 4.816, 999.7, 107_900, 1_234_000].map(figure)).toEqual(['0.64', '4.82', '1 k', '108 k', '1.23 M'])
+  expect([0.644, 4.816, 999.7, 107_900, 1_234_000].map(figure)).toEqual(['0.644', '4.82', '1 k', '108 k', '1.23 M'])
 })
 
-test('the README names a peer that wins a row, even if that row is not a headline', () => {
-  const report = { ours: { median: 2 }, peer: { name: 'dbos', median: 1 }, machine: {}, node: 'v24' }
-  const readme = (ratio: number) => filesOf({ 'postgres/signal': { report: { ...report, ratio } } }, root)['README.md']
-  expect(readme(0.5)).toContain('| Latency |  |  | tuned DBOS |')
-  expect(readme(2)).toContain('| Latency | tuned DBOS |  |  |')
-})
-
-test('the README calls a row a tie if each side wins a pair of runs', () => {
-  const sides = { ours: { median: 2, runs: [2, 2, 1] }, peer: { name: 'dbos', median: 1, runs: [1, 1, 2] } }
-  const report = { ...sides, ratio: 0.5, machine: {}, node: 'v24' }
-  expect(filesOf({ 'postgres/signal': { report } }, root)['README.md']).toContain('| Latency |  | tuned DBOS |  |')
+const reportOf = (ours: number, theirs: number, fields = {}) => ({
+  report: {
+    ours: { median: ours },
+    peer: { name: 'bullmq', median: theirs },
+    machine: {},
+    node: 'v24',
+    ...fields,
+  },
 })
 
 test.each([
+  [2, 1, 'ms p50', '0.50', ' |  | tuned BullMQ'],
+  [2, 1, 'jobs/s', '2.00', 'tuned BullMQ |  | '],
+  [2, 1, 'calls/s', '0.50', ' |  | tuned BullMQ'],
+  [1.004, 1.096, 'ms p50', '1.10', 'tuned BullMQ |  | '],
+  [1, 1.09, 'ms p50', '1.09 (tie)', ' | tuned BullMQ | '],
+  [1.09, 1, 'ms p50', '0.92 (tie)', ' | tuned BullMQ | '],
+])('%f against %f %s has the ratio %s, and the README agrees', (ours, theirs, unit, ratio, winners) => {
+  const files = filesOf({ 'redis/latency': reportOf(ours, theirs, { unit }) }, root)
+  expect(files['docs/performance.md']).toContain(`${unit} | ${ratio} |`)
+  expect(files['README.md']).toContain(`| Latency | ${winners} |`)
+})
+
+test('each row names the commit and the machine that it was measured on', () => {
+  const on = (commit: string, model: string) => reportOf(1, 2, { commit, machine: { model } })
+  const rows = {
+    'redis/process': on('abc', 'Xeon'),
+    'redis/enqueue-one': on('def', 'Xeon'),
+    'redis/latency': on('def', 'EPYC'),
+  }
+  const page = filesOf(rows, root)['docs/performance.md']
+  expect(page).toMatch(/empty jobs.* A \|\n.*enqueue.* B \|\n.*latency.* C \|/)
+  for (const source of [/Source A.*abc.*Xeon/, /Source B.*def.*Xeon/, /Source C.*def.*EPYC/])
+    expect(page).toMatch(source)
+})
+
+test.each([
+  ['redis/media/cluster', 'Compute jobs', 'Large compute jobs with the archive'],
   ['redis/cold-producer', 'Everyday jobs', 'Startup time'],
   ['redis/everyday/low-rate', 'Everyday jobs', 'CPU time at low rates'],
   ['redis/everyday/life', 'Everyday jobs', 'CPU time in a backlog'],
   ['redis/latency/network', 'Empty handlers', 'Latency'],
 ])('the row %s is listed under "%s", and the README calls it "%s"', (id, table, subject) => {
-  const report = { ours: { median: 2 }, peer: { name: 'bullmq', median: 1 }, ratio: 0.5, machine: {}, node: 'v24' }
-  const files = filesOf({ [id]: { report } }, root)
+  const files = filesOf({ [id]: reportOf(2, 1) }, root)
   expect(files['docs/performance.md']).toContain(`| ${table} | Holdfast |`)
   expect(files['README.md']).toContain(`| ${subject} |  |  | tuned BullMQ |`)
 })
