@@ -134,9 +134,10 @@ export class RedisSession {
     queue: string,
     args: ScriptArguments,
     isMissing: (reply: RedisReply) => boolean,
+    extraKey: string | null = null,
   ): Promise<RedisReply> {
     const wasTopic = this.isTopic(queue)
-    const reply = await this.runFinishing(name, queue, args)
+    const reply = await this.runFinishing(name, queue, args, extraKey)
     if (wasTopic || !isMissing(reply) || !(await this.detectTopic(queue))) return reply
     return this.runFinishing(name, queue, args)
   }
@@ -146,10 +147,15 @@ export class RedisSession {
    * changes nothing. So does an ack that was encoded for a queue with only the feed. This process then remembers the
    * queue and runs the dependency-aware variant.
    */
-  async runFinishing(name: ScriptName, queue: string, args: ScriptArguments): Promise<RedisReply> {
+  async runFinishing(
+    name: ScriptName,
+    queue: string,
+    args: ScriptArguments,
+    extraKey: string | null = null,
+  ): Promise<RedisReply> {
     const argsOf = typeof args === 'function' ? args : () => args
     try {
-      return await this.run(name, queue, argsOf())
+      return await this.run(name, queue, argsOf(), extraKey)
     } catch (error) {
       if (replyWordOf(error) !== ScriptError.HAS_DEPENDENCIES) throw error
       this.dependencyQueues.add(queue)

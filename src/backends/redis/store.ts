@@ -91,7 +91,8 @@ export class RedisStore {
     this.trim = createTrim(session)
     this.outbox = new Outbox(this.context)
     this.claimListener = {
-      onWorkRemaining: (queue, isClaimed) => queues.workRemains(queue, isClaimed),
+      onWorkRemaining: (queue, isClaimed, hasToken) => queues.workRemains(queue, isClaimed, hasToken),
+      wakeListOf: (queue) => queues.listFor(queue),
       onJobUnblocked: (queue) => queues.ready(queue),
       onJobsFinished: onFinished,
       onTypeParked: (queue) => queues.wakeOthers(queue),

@@ -91,6 +91,7 @@ export const ClaimFlag = {
   NEW_PARKED_TYPE: 'a', // this call parked the first job of some type
   JOB_UNBLOCKED: 'o', // a follow-up or the next job of a partition or sequence can now run
   RESULTS_AWAITED: 'w', // a client waits for results from this queue
+  HAS_WAKE_TOKEN: 'k', // jobs remain, and the queue's wake list already has a token
 } as const
 
 /** The limit that throttled a call. In a claim's reply, the milliseconds until the next start may follow. */

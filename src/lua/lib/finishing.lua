@@ -10,20 +10,24 @@ local dependency_reply = Variant.DEPENDENCIES and require('dependencies/dependen
 local feed_moves = Variant.DEPENDENCIES and require('streams/feed_moves')
 local partition_queue = Variant.TOPIC and require('topics/partition_queue')
 
+-- The most common keys come first, because a check ends when it has seen every key that exists.
 local OPTIONAL_HASHES = {
-  Key.idempotency_owners, Key.idempotency_keys, Key.dedupe, Key.failures, Key.retry_settings, Key.history, Key.outputs,
-  Key.progress, Key.logs, Key.concurrency_keys, Key.steps,
+  Key.outputs, Key.progress, Key.logs, Key.steps, Key.concurrency_keys, Key.failures, Key.retry_settings, Key.history,
+  Key.dedupe, Key.idempotency_owners, Key.idempotency_keys,
 }
 local OPTIONAL_SETS =
-  { Key.completed, Key.cancelled, Key.dlq, Key.job_expiry, Key.output_expiry, Key.parked, Key.step_index }
+  { Key.completed, Key.job_expiry, Key.step_index, Key.dlq, Key.parked, Key.cancelled, Key.output_expiry }
 
 -- `command` reads the size of a key, and fails for a key of another type. Records which features are in use.
 local function check_optional_keys(queue, command, keys)
-  if redis.call('EXISTS', unpack(keys)) == 0 then return end
+  local unchecked_count = redis.call('EXISTS', unpack(keys))
   for _, key in ipairs(keys) do
-    local exists = redis.call(command, key) > 0
-    if exists and key == Key.dedupe then queue.has_dedupe_keys = true end
-    if exists and key == Key.steps then queue.has_steps = true end
+    if unchecked_count == 0 then return end
+    if redis.call(command, key) > 0 then
+      unchecked_count = unchecked_count - 1
+      if key == Key.dedupe then queue.has_dedupe_keys = true end
+      if key == Key.steps then queue.has_steps = true end
+    end
   end
 end
 

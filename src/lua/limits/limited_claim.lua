@@ -3,8 +3,8 @@
 local key_policy = require('limits/keys/key_policy')
 local queue_limits = require('limits/queue_limits')
 
--- Validates the queue's `limits`, and its `policy` for concurrency keys. Writes nothing. Returns the claim function,
--- and whether the queue counts as limited, which stops workers from prefetching jobs.
+-- Validates the queue's `limits`, and its `policy` for concurrency keys. Writes nothing. Returns the `claim`
+-- function, and whether the queue counts as limited, which stops workers from prefetching jobs.
 local function prepare(limits_text)
   local limits, policy = queue_limits.read(limits_text or Limits.NONE), key_policy.read()
 
@@ -14,8 +14,9 @@ local function prepare(limits_text)
 
   -- Only an override or a pause without an end has no entry in `Key.key_expiry`. The parked jobs and used tokens that a
   -- removed limit has left behind do not count, so that workers drain its backlog at full speed.
-  return claim, limits.in_flight or limits.rate or limits.per_key or policy.rate
+  local is_limited = limits.in_flight or limits.rate or limits.per_key or policy.rate
     or (policy.has_state and redis.call('HLEN', Key.key_state) > redis.call('ZCARD', Key.key_expiry))
+  return { claim = claim, is_limited = is_limited }
 end
 
 return { prepare = prepare }

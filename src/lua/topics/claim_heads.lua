@@ -182,7 +182,8 @@ local function claim_and_reply(queue, claim, ack_codes)
     result.flags = ClaimFlag.DEADLINE_PASSED .. ClaimFlag.HAS_MORE
   else
     queue.has_secondary_sets = deadline -- lets `lease_jobs` skip a command if no job has a deadline
-    claim_heads(queue, claim, request, limits_text and queue_limits.read(limits_text) or {}, result)
+    local limits = claim.checked_limits or limits_text and queue_limits.read(limits_text) or {}
+    claim_heads(queue, claim, request, limits, result)
     if limits_text and limits_text ~= Limits.NONE then result.flags = result.flags .. ClaimFlag.LIMITED end
   end
 

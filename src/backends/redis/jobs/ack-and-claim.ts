@@ -53,7 +53,9 @@ interface QueueClaim {
 /** Receives the events of a call that other workers or clients may need to know about. */
 export interface ClaimListener {
   /** The queue still has runnable jobs that another worker could take. */
-  onWorkRemaining(queue: string, isClaimed: boolean): void
+  onWorkRemaining(queue: string, isClaimed: boolean, hasToken: boolean): void
+  /** Returns the queue's wake list, if an ack script should check it for a token. */
+  wakeListOf(queue: string): string | null
   /** A finished job unblocked one that may be for another worker: the next job with its partition or key. */
   onJobUnblocked(queue: string): void
   /** Jobs finished while a client waits for results from this queue. */
@@ -180,7 +182,7 @@ export class AckAndClaimCall {
         hadDependencies ||
         this.session.dependencyQueues.has(queue) ||
         batch.some(({ item }) => item.kind !== 'complete')
-      this.listener.onWorkRemaining(queue, claim !== null || !mayHaveUnblockedJob)
+      this.listener.onWorkRemaining(queue, claim !== null || !mayHaveUnblockedJob, result.hasWakeToken)
     }
     return result
   }
@@ -225,7 +227,8 @@ export class AckAndClaimCall {
       return ackAndClaimArguments(claimArgs, sections)
     }
     const isGone = (ackReply: RedisReply): boolean => textOf(listOf(ackReply)[0]).includes(AckCode.GONE)
-    const reply = await this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone)
+    const wakeList = this.listener.wakeListOf(queue)
+    const reply = await this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone, wakeList)
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, position) => {
       this.ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
@@ -251,6 +254,8 @@ export class AckAndClaimCall {
     if (unhandled.length > 0) await this.releaseUnhandled(queue, unhandled)
     return {
       more: flags.includes(ClaimFlag.HAS_MORE) || unhandled.length > 0,
+      // The token may have been used before the unhandled jobs were released.
+      hasWakeToken: flags.includes(ClaimFlag.HAS_WAKE_TOKEN) && unhandled.length === 0,
       hasPassedDeadline: flags.includes(ClaimFlag.DEADLINE_PASSED),
       hasDueBacklog: flags.includes(ClaimFlag.DUE_BACKLOG),
       dueInMs: nextDueAt === null ? null : Math.max(0, nextDueAt - nowMs),
@@ -337,7 +342,7 @@ export class AckAndClaimCall {
       const limit = Math.min(state.remaining, BATCH.claimJobs)
       result ??= await this.runScript(queue, [], { claim: state.claim, queue, limit, ordinal: state.count })
       state.add(queue, result)
-      const { hasPassedDeadline, hasDueBacklog, more, dueInMs } = result
+      const { hasPassedDeadline, hasDueBacklog, hasWakeToken, more, dueInMs } = result
       result = null
       if (hasPassedDeadline) {
         state.deadlined.push(...(await expireDeadlines(this.session, queue, deadRetentionIn(state.claim, queue))))
@@ -346,7 +351,7 @@ export class AckAndClaimCall {
       if (more && state.remaining > 0 && round < ROUNDS_MAX) continue
       state.addRemainingWork(more, dueInMs)
       if (hasDueBacklog) state.addDueBacklog(queue)
-      if (more && !this.session.isTopic(queue)) this.listener.onWorkRemaining(queue, true)
+      if (more && !this.session.isTopic(queue)) this.listener.onWorkRemaining(queue, true, hasWakeToken)
       return
     }
   }

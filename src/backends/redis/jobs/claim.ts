@@ -147,6 +147,8 @@ export function readLeasedJobs([nowUs, , ...columns]: readonly RedisReply[], que
 /** The claimed jobs and the state of a queue after one script call. */
 export interface QueueResult {
   readonly more: boolean
+  /** The wake list has a token whose receiver will find the remaining jobs. */
+  readonly hasWakeToken: boolean
   readonly dueInMs: number | null
   readonly hasPassedDeadline: boolean
   readonly hasDueBacklog: boolean

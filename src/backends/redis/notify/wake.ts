@@ -145,11 +145,11 @@ export class Wake implements QueueListener {
     if (mustRepeat && !this.isClosed) await this.broadcast(queue)
   }
 
-  workRemains(queue: string, isClaimed: boolean): void {
+  workRemains(queue: string, isClaimed: boolean, hasToken = false): void {
     const now = this.options.clock.monotonic()
     if (isClaimed && now - (this.lastPushAt.get(queue) ?? Number.NEGATIVE_INFINITY) < PUSH_INTERVAL_MS) return
     this.lastPushAt.set(queue, now)
-    this.push(queue)
+    if (!hasToken) this.push(queue)
     // A worker of another group may pop that token. It cannot run the remaining jobs, and would not pass the token on.
     for (const { queues, group } of this.subscribers)
       if (group !== undefined && queues.has(queue) && group.size() > 1 && group.othersIn(queue)?.length !== 0)
@@ -395,8 +395,11 @@ export interface QueueListener {
    * A call that may make a job ready was sent. An idle local worker can pipeline a claim without waiting for the reply.
    */
   soon(queue: string): void
-  /** Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. */
-  workRemains(queue: string, isClaimed: boolean): void
+  /**
+   * Work remains after an ack-and-claim. `isClaimed` is true if the call claimed as much as it could. `hasToken` is
+   * true if the script saw a token in the queue's wake list, so that a push at that moment would have added nothing.
+   */
+  workRemains(queue: string, isClaimed: boolean, hasToken?: boolean): void
   /** The worker that was woken cannot run the job, but other workers may be able to. */
   wakeOthers(queue: string): void
   /** A claim saw parked job types. `hasFreedLimit` is true if the call also ended attempts under a limit. */

@@ -1,7 +1,7 @@
 -- Stores the last updates of a worker's jobs, acknowledges (acks) how their attempts ended, and claims new jobs. A busy
 -- worker needs only this call. Redis does not roll back a script that fails, so all checks come before the first write.
 --
---! keys: JOB_KEYS key_order key_state key_expiry entities entity_index outbox
+--! keys: JOB_KEYS key_order key_state key_expiry entities entity_index outbox wake?
 --! args:
 --!   limit             the most jobs to claim (see `ClaimLimit`, and claim_heads.lua for a topic)
 --!   worker            the worker's id
@@ -81,7 +81,7 @@ if Variant.DEPENDENCIES and unretained_count ~= '0' and redis.call('EXISTS', Key
   return redis.error_reply(ScriptError.HAS_DEPENDENCIES .. ' the queue has jobs with dependencies')
 end
 local apply_effects = #ARGV > offsets.effects and require('entities/completion_effects').prepare(offsets.effects + 1)
-if queue.limits_text then claims.check_limits(queue.limits_text) end
+local checked_limits = queue.limits_text and claims.check_limits(queue.limits_text)
 -- Each permission check takes time, so completions in a plain FIFO queue check only the commands that they need.
 local is_plain_fifo =
   not (queue.has_secondary_sets or queue.has_ready or queue.placeholder_count > 0 or queue.limits_text)
@@ -103,6 +103,9 @@ if #other_acks > 0 or queue.has_released then
   queue.has_secondary_sets, queue.has_ready = true, true
 end
 local claim = { limit = limit, worker = worker, nonce = nonce, lease_ms = lease_ms, ordinal = ordinal }
+-- An ack that moves a job can change the state of the limits, so the claim must then read them again.
+local may_have_moved_jobs = Variant.DEPENDENCIES or #other_acks > 0 or queue.has_dedupe_keys or queue.has_sequences
+if not may_have_moved_jobs then claim.checked_limits = checked_limits end
 local reply = claims.claim_and_reply(queue, claim, table.concat(ack_codes))
 -- Remove the old leases only after adding the new ones: Redis rebuilds an emptied sorted set in a slower encoding.
 bulk.write('ZREM', Key.leases, queue.completed_ids)
@@ -112,6 +115,10 @@ if queue.awaited_until > clock.now then
   reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.RESULTS_AWAITED
 end
 if needs_wake_up then reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.JOB_UNBLOCKED end
+local has_more = string.find(reply[ReplyIndex.FLAGS], ClaimFlag.HAS_MORE, 1, true)
+if has_more and Key.wake and redis.call('EXISTS', Key.wake) == 1 then
+  reply[ReplyIndex.FLAGS] = reply[ReplyIndex.FLAGS] .. ClaimFlag.HAS_WAKE_TOKEN
+end
 if unread_signals and #unread_signals > 0 then
   -- Redis cuts a reply off at its first nil, so fill the gap before the signals.
   reply[ReplyIndex.THROTTLE] = reply[ReplyIndex.THROTTLE] or false

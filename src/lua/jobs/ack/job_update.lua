@@ -7,20 +7,18 @@
 --! returns: an `AckCode` per update
 --! flags: allow-oom
 
-local permissions = require('lib/permissions')
 local apply_updates = require('jobs/ack/apply_updates')
 
 local updates, updates_end, writes_steps = apply_updates.read(args_read, tonumber(update_count))
 if #ARGV ~= updates_end then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
--- Redis does not roll back a script that fails, so check the keys before the first write.
+-- Redis does not roll back a script that fails, so check the keys before the first write. `Key.runs` is read first.
 AssertType.hash(Key.definitions)
-AssertType.hash(Key.runs)
 AssertType.hash(Key.progress)
 AssertType.hash(Key.logs)
 if writes_steps then
   require('lib/clock') -- sends TIME, which an ACL can deny
   AssertType.hash(Key.steps)
   AssertType.sorted_set(Key.step_index)
-  permissions.check(Key.definitions, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
+  require('lib/permissions').check(Key.definitions, { 'HSET', 'HDEL', 'ZADD', 'ZREM' })
 end
 return apply_updates.apply(updates)

@@ -4,7 +4,8 @@
 -- One call promotes at most PROMOTE_MAX (ready_order.lua) jobs per set. The due jobs that remain are the due backlog.
 -- Any of them may be next in order, so a claim normally leases nothing while there is one.
 --
--- `claim` has the script's arguments `limit`, `worker`, `nonce`, `lease_ms` and `ordinal`.
+-- `claim` has the script's arguments `limit`, `worker`, `nonce`, `lease_ms` and `ordinal`. It also has
+-- `checked_limits`, the result of `check_limits`, if that is still current.
 
 local clock = require('lib/clock')
 local permissions = require('lib/permissions')
@@ -62,7 +63,8 @@ local function claim_and_reply(queue, claim, ack_codes, types)
   end
   local claim_within_limits, is_limited = nil, false
   if queue.limits_text or types then
-    claim_within_limits, is_limited = require('limits/limited_claim').prepare(queue.limits_text)
+    local prepared = claim.checked_limits or require('limits/limited_claim').prepare(queue.limits_text)
+    claim_within_limits, is_limited = prepared.claim, prepared.is_limited
   end
   local result = { flags = '', throttle = '', ids = {}, definitions = {}, previous_runs = {}, retry_settings = {} }
   claim_jobs(queue, claim, result, types, claim_within_limits)
@@ -93,7 +95,7 @@ end
 
 -- Fails if the limits are corrupt. Preparing a claim checks them, and writes nothing.
 local function check_limits(limits_text)
-  require('limits/limited_claim').prepare(limits_text)
+  return require('limits/limited_claim').prepare(limits_text)
 end
 
 return { claim_and_reply = claim_and_reply, check_limits = check_limits }
