@@ -21,6 +21,7 @@ export const SCRIPT_NAMES = [
   'job_add',
   'job_cancel',
   'job_claim',
+  'job_complete',
   'job_edit',
   'job_enqueue',
   'job_inherit',

@@ -4,7 +4,7 @@ import { Key } from './key-map/keys.ts'
 
 const UNGUARDED = new Set([
   // These find the closure in a counter that they read anyway, as do all scripts with JOB_KEYS (see move_slot.lua).
-  ...['job_add', 'job_enqueue', 'topic_enqueue', 'job_claim'],
+  ...['job_add', 'job_enqueue', 'topic_enqueue', 'job_claim', 'job_complete'],
   // These need a running job, and a move does not begin while there is one.
   ...['job_update', 'lease_renew'],
   // These change nothing that a move copies.

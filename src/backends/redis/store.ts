@@ -20,6 +20,7 @@ import { reap, renew } from './jobs/lease.ts'
 import { listJobs } from './jobs/list.ts'
 import { LostClaims } from './jobs/lost-claims.ts'
 import { MixedQueues } from './jobs/mixed-queues.ts'
+import { PlainCompletions } from './jobs/plain-completions.ts'
 import { readJobs, readPositions } from './jobs/read.ts'
 import { readStats } from './jobs/stats.ts'
 import { applyUpdates, logs, states } from './jobs/update.ts'
@@ -99,6 +100,7 @@ export class RedisStore {
       onOtherTypesWaiting: (queue, hasFreedLimit) => queues.otherTypesWait?.(queue, hasFreedLimit),
       mixedQueues: new MixedQueues(clock),
       lostClaims: new LostClaims(session),
+      plainCompletions: new PlainCompletions(session),
     }
   }
 

@@ -81,6 +81,11 @@ export const CodePattern = {
 /** The `limit` of a claim is a count, or NO_CLAIM. The count may be followed by IGNORE_DUE_BACKLOG. */
 export const ClaimLimit = { NO_CLAIM: '-1', IGNORE_DUE_BACKLOG: '!' } as const
 
+export const ClaimSize = {
+  FEW_JOBS: 4, // the most jobs that job_complete.lua completes, and the most that it claims
+  LARGE_BYTES: 131_072, // from this size, copying a definition through Lua costs more than a separate read
+} as const
+
 export const ClaimFlag = {
   PAUSED: 'p',
   HAS_MORE: 'm', // repeating the claim could get more jobs

@@ -195,8 +195,9 @@ export const RunningRecord = {
   is_valid: (text: string): string =>
     `string.find(${text}, '^|${digits(14)}|${digits(13)},${digits(13)},[%-%d]${digits(12)}$', -57)`,
   sequence: slice(-56, -43),
-  between_state_and_updated: slice(2, -28),
-  after_updated: slice(-14),
+  /** Replaces the state and the update time, and appends the fields of a finished job with an empty error code. */
+  completed: (text: string, now: string, flags: string, duration: string): string =>
+    `('C' .. string.sub(${text}, 2, -28) .. ${now} .. string.sub(${text}, -14) .. '|' .. ${flags} .. ${duration} .. '|')`,
 }
 
 /**

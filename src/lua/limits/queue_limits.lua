@@ -3,9 +3,8 @@
 local throttle_counters = require('limits/throttle_counters')
 local token_bucket = require('limits/token_bucket')
 
--- Parses a queue's `Limits`. A limit that is not set is nil. Fails if the text is malformed, or if a key that the claim
--- will write has the wrong type.
-local function read(text)
+-- Parses a queue's `Limits`. A limit that is not set is nil. Fails if the text is malformed.
+local function parse(text)
   local in_flight, rate_limit, period_ms, burst, per_key, suffix = Limits.fields(text)
   if (suffix ~= '' and suffix ~= Limits.KEYED_SUFFIX) or #text > Limits.LENGTH_MAX then
     error({ err = 'HOLDFAST_DAMAGED the limits of the queue are malformed' })
@@ -16,13 +15,18 @@ local function read(text)
     -- The rate limit is a token bucket, and each job start uses a token. `debt` is the used tokens times `period_ms`.
     limits.debt = token_bucket.current_debt(limits.rate.limit, redis.call('HGET', Key.meta, Meta.START_BUCKET))
   end
+  return limits
+end
 
+-- Like `parse`, but also fails if a key that the claim will write has the wrong type.
+local function read(text)
+  local limits = parse(text)
   AssertType.hash(Key.runs)
   AssertType.hash(Key.concurrency_keys)
   AssertType.sorted_set(Key.parked)
   AssertType.sorted_set(Key.key_order)
   -- The suffix marks a queue whose concurrency keys may have their own limits or pauses.
-  if suffix ~= '' then
+  if Limits.is_keyed(text) then
     AssertType.hash(Key.key_state)
     AssertType.sorted_set(Key.key_expiry)
   end
@@ -62,6 +66,7 @@ end
 
 return {
   took_last_token = took_last_token,
+  parse = parse,
   read = read,
   read_allowance = read_allowance,
   use_tokens = use_tokens,

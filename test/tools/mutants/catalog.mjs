@@ -539,6 +539,18 @@ export const MUTANTS = [
     test: 'leftover data a release does not use an attempt, and a crash does',
   },
   {
+    guard: 'redis-plain-completion-checks-token',
+    change: 'false',
+    file: 'test/unit/lua/job-complete.test.ts',
+    test: 'declines an ack whose token does not hold the lease',
+  },
+  {
+    guard: 'redis-plain-claim-respects-limits',
+    change: 'false',
+    file: 'test/unit/lua/job-complete.test.ts',
+    test: 'declines a claim that reaches a limit',
+  },
+  {
     guard: 'redis-claim-removes-job-from-queue',
     change: 'drop',
     file: 'test/unit/lua/bounds.test.ts',

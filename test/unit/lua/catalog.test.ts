@@ -47,6 +47,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   history_delete: 'removes jobs',
   job_cancel: 'finishes jobs',
   job_claim: 'workers must reach the jobs that fill the memory',
+  job_complete: 'finishes jobs, and workers must reach the jobs that fill the memory',
   job_expire: 'lets maintenance remove jobs',
   job_update: 'a handler waits for it, and progress, logs, checkpoints and live output are bounded per running job',
   job_promote: 'lets jobs run and finish',

@@ -37,6 +37,8 @@ export class Queue {
   private readonly fair = new QueueKeys(NAMESPACE, 'fair')
   /** A queue with the completed jobs `hot` and `cold`, of which the second is archived. */
   private readonly archived = new QueueKeys(NAMESPACE, 'archived')
+  /** A queue that uses no feature, with the running job `a` and the waiting job `b`. */
+  private readonly plain = new QueueKeys(NAMESPACE, 'plain')
   /** A partition of a stream. */
   private readonly partition = new QueueKeys(NAMESPACE, '$orders/0')
 
@@ -83,6 +85,7 @@ export class Queue {
     if (this.scripts[name].keys.includes('positions') || this.scripts[name].keys.includes('events'))
       return this.partition.of(this.scripts[name])
     if (/^(archive_(?!setting)|history_)/.test(name)) return this.archived.of(this.scripts[name])
+    if (name === 'job_complete') return this.plain.of(this.scripts[name])
     if (name.startsWith('key_')) return this.fair.of(this.scripts[name])
     if (name.startsWith('dependency_')) return this.linked.of(this.scripts[name])
     return (name.startsWith('topic_') ? this.topic : this.keys).of(this.scripts[name])
@@ -184,6 +187,7 @@ export class Queue {
     await this.fillStream()
     await this.fillFair()
     await this.fillArchive()
+    await this.fillPlain()
     return tokens
   }
 
@@ -232,6 +236,18 @@ export class Queue {
     await run('job_enqueue', ['a1', '@1 a 0    ', 't\n\nu', 'b1', '@1 b 5    ', 't\n\nu', 'n1', '', 't\n\nu'])
     await run('queue_policy', ['-', '-', '-', '-', '-', '', '', '', 1, '-'])
     await run('key_change', ['b', '-', '-', '-', 1, '[null,null]', 1000, ''])
+  }
+
+  private async fillPlain(): Promise<void> {
+    const key = (role: string): string => this.plain.key(role)
+    const time = '1700000000000'
+    await this.redis
+      .pipeline()
+      .hset(key('defs'), 'a', `${FINISHED.head}\nu`, 'b', `${FINISHED.head}\nu`)
+      .hset(key('run'), 'a', `R1:w:n.0|1|0|00000000000001|${time},${time},${time}`)
+      .zadd(key('leases'), time, 'a')
+      .rpush(key('fifo'), `${time}00000000000002b`)
+      .exec()
   }
 
   private async fillArchive(): Promise<void> {
@@ -330,6 +346,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_add: ['n9', 't\n\nu'],
     job_cancel: [1, '', '{}', ...everyId],
     job_claim: [5, WORKER, 'n3', 60_000, 0],
+    job_complete: [1, WORKER, 'n3', 60_000, 0, 3_600_000, 'a', '1:w:n.0', 3, 'j2'],
     job_edit: ['f1', 'j2', 3, '', 1000, '{"a":1}', ''],
     job_enqueue: [
       'n1',

@@ -49,9 +49,10 @@ export class Standalone implements RedisServers {
   }
 
   run(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply> {
-    const { waitReplicas, timeoutMs } = this
+    // Every call that was sent before the switch can be retried, and not only the first to fail.
+    const { waitReplicas, timeoutMs, isSharded } = this
     return runScript(this.connection, { script, keys, args, waitReplicas, timeoutMs }).catch((error: unknown) => {
-      throw replyWordOf(error) === 'CROSSSLOT' && !this.isSharded ? this.switchToSharded(error) : error
+      throw replyWordOf(error) === 'CROSSSLOT' && !isSharded ? this.switchToSharded(error) : error
     })
   }
 

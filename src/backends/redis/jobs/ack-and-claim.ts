@@ -21,6 +21,7 @@ import type {
 import { typesIn } from '../../shared/claim-limits.ts'
 import { asUnknownOutcome, isNotDone } from '../../shared/partial-outcome.ts'
 import { deadRetentionIn } from '../../shared/retention.ts'
+import { replyWordOf } from '../connection/errors.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
 import { decodeLetter, listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, chunksOf, groupByQueue, type RedisSession } from '../session.ts'
@@ -39,6 +40,7 @@ import { type ClaimReply, ClaimState, type QueueResult, readClaimReply } from '.
 import { lacksDefinitions, withDefinitions } from './large-definitions.ts'
 import type { LostClaims } from './lost-claims.ts'
 import { type MixedQueues, refundTokens, releaseJobs, unhandledIn } from './mixed-queues.ts'
+import type { PlainCompletions } from './plain-completions.ts'
 import { type Scan, scanQueues } from './scan.ts'
 import { ACK_RESULTS } from './update.ts'
 
@@ -66,6 +68,7 @@ export interface ClaimListener {
   onOtherTypesWaiting(queue: string, hasFreedLimit: boolean): void
   readonly mixedQueues: MixedQueues
   readonly lostClaims: LostClaims
+  readonly plainCompletions: PlainCompletions
 }
 
 export class AckAndClaimCall {
@@ -227,8 +230,13 @@ export class AckAndClaimCall {
       return ackAndClaimArguments(claimArgs, sections)
     }
     const isGone = (ackReply: RedisReply): boolean => textOf(listOf(ackReply)[0]).includes(AckCode.GONE)
-    const wakeList = this.listener.wakeListOf(queue)
-    const reply = await this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone, wakeList)
+    const { plainCompletions } = this.listener
+    const reply = await this.withWakeList(queue, async (wakeList) => {
+      const plainReply = plainCompletions.shouldTry(queue, sections, claimArgs)
+        ? await plainCompletions.run(queue, sections, claimArgs, wakeList)
+        : null
+      return plainReply ?? this.session.runOnJobs('job_ack_and_claim', queue, argsOf, isGone, wakeList)
+    })
     const letters = textOf(listOf(reply)[0])
     sections.order.forEach((index, position) => {
       this.ackResults[index] = decodeLetter(ACK_RESULTS, letters[position])
@@ -240,6 +248,15 @@ export class AckAndClaimCall {
       if (this.ackResults[index] === 'applied') this.unreadSignals.push({ id, name: signalNameOf(textOf(name)) })
     }
     return reply
+  }
+
+  /** A service that shards keys behind one address reveals that by rejecting the wake list. The ack must not fail. */
+  private withWakeList(queue: string, send: (wakeList: string | null) => Promise<RedisReply>): Promise<RedisReply> {
+    const wakeList = this.listener.wakeListOf(queue)
+    return send(wakeList).catch((error: unknown) => {
+      if (wakeList === null || !isCrossSlot(error)) throw error
+      return send(null)
+    })
   }
 
   private async handleReply(queue: string, reply: ClaimReply, claim: Claim | null): Promise<QueueResult> {
@@ -376,6 +393,9 @@ export class AckAndClaimCall {
 /** The most claims on one queue per request. Each round moves or removes jobs, and the next request continues. */
 const ROUNDS_MAX = 100
 const FIRST_GROUP_SIZE = 32
+
+const isCrossSlot = (error: unknown): boolean =>
+  error instanceof Error && [error, error.cause].some((each) => replyWordOf(each) === 'CROSSSLOT')
 
 const ordinalOf = ({ token }: ClaimedJob): number => Number(token.slice(token.lastIndexOf('.') + 1))
 

@@ -106,18 +106,34 @@ export class AckSections {
     return [this.updateCount, this.unretained.length / 2, this.retained.size, this.othersOrder.length]
   }
 
+  /** True if all acks are completions with the same finite retention, and store nothing but their outputs. */
+  get arePlain(): boolean {
+    const [group] = this.retained.values()
+    if (group?.items.length !== this.order.length || this.updateCount > 0 || this.effects.length > 0) return false
+    return (group.retentionMs ?? 0) > 0 && group.outputRetentionMs === null
+  }
+
+  /** The arguments of `job_complete.lua` after the claim. The acks must be plain. */
+  get plainArguments(): readonly RedisArgument[] {
+    return [...this.retained.values()].flatMap((group) => [group.retentionMs ?? '', ...this.jobArguments(group)])
+  }
+
+  private jobArguments({ items, outputRetentionMs }: RetainedGroup): readonly RedisArgument[] {
+    return items.flatMap(({ ack: { token, durationMs, output }, idInQueue }) => [
+      idInQueue,
+      token,
+      durationMs,
+      output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output),
+    ])
+  }
+
   get arguments(): readonly RedisArgument[] {
     if (this.retained.size === 0 && this.others.length === 0 && this.updateCount === 0) return this.unretained
-    const retained = [...this.retained.values()].flatMap(({ retentionMs, outputRetentionMs, items }) => [
-      retentionMs ?? '',
-      outputRetentionMs ?? '',
-      items.length,
-      ...items.flatMap(({ ack: { token, durationMs, output }, idInQueue }) => [
-        idInQueue,
-        token,
-        durationMs,
-        output === null || (outputRetentionMs === 0 && !this.hasDependencies) ? '' : valueArgument(output),
-      ]),
+    const retained = [...this.retained.values()].flatMap((group) => [
+      group.retentionMs ?? '',
+      group.outputRetentionMs ?? '',
+      group.items.length,
+      ...this.jobArguments(group),
     ])
     return [...this.updates, ...this.unretained, ...retained, ...this.others]
   }

@@ -42,12 +42,8 @@ local function add_completed(writes, group, id, run_record, duration, output)
     bulk.add_pair(writes.outputs, id, output)
     if group.output_expires_at then bulk.add_pair(writes.output_expiry, group.output_expires_at, id) end
   end
-  -- Replace the record's state and update time in place, which is faster than parsing it. Then append the fields of a
-  -- finished job, `|<flags><duration>|<error code>`, with an empty error code.
-  local completed_record = RunState.COMPLETED .. RunningRecord.between_state_and_updated(run_record) .. clock.now_text
-    .. RunningRecord.after_updated(run_record) .. '|' .. flags .. duration .. '|'
   writes.count = writes.count + 1
-  Pairs.set(writes.runs, writes.count, id, completed_record)
+  Pairs.set(writes.runs, writes.count, id, RunningRecord.completed(run_record, clock.now_text, flags, duration))
   Pairs.set(writes.completed, writes.count, RunningRecord.sequence(run_record), id)
   if group.expires_at then Pairs.set(writes.job_expiry, writes.count, group.expires_at, id) end
 end

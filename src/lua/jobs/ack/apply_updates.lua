@@ -1,7 +1,6 @@
 -- Stores updates from running jobs: progress, log lines, step checkpoints and live output. A script first decodes them
 -- with `read`, so that an invalid update fails the call before any write.
 
-local bulk = require('lib/bulk')
 local lease_token = require('jobs/lease/lease_token')
 
 -- Decodes the update after position `offset`, and also returns the position of its last argument. Five arguments are
@@ -73,9 +72,8 @@ local function append_log(id, lines)
     old_text = string.sub(log, body_start)
   end
   if kept_new_count > 0 then new_text = table.concat(new_lines, '\n', #new_lines - kept_new_count + 1) .. '\n' end
-  redis.call(
-    'HSET', Key.logs, id, last_line_id .. ' ' .. (kept_old_count + kept_new_count) .. '\n' .. old_text .. new_text
-  )
+  local count_text = string.format('%d', kept_old_count + kept_new_count) -- `..` would format a float, which is slower
+  redis.call('HSET', Key.logs, id, last_line_id .. ' ' .. count_text .. '\n' .. old_text .. new_text)
 end
 
 -- Applies each update whose token holds the lease. Returns an `AckCode` per update.
@@ -93,7 +91,10 @@ local function apply(updates)
       if chunks then
         require('live-output/write_output').append_output(id, run_record, ARGV, chunks.first, chunks.count)
       end
-      if update.progress ~= '' then bulk.add_pair(progress_fields, id, update.progress) end
+      if update.progress ~= '' then
+        progress_fields[#progress_fields + 1] = id
+        progress_fields[#progress_fields + 1] = update.progress
+      end
       if update.lines then append_log(id, update.lines) end
     else
       local job_exists = run_record or redis.call('HEXISTS', Key.definitions, id) == 1
@@ -101,7 +102,8 @@ local function apply(updates)
     end
   end
   if has_checkpoints then require('steps/checkpoint_store').save() end
-  bulk.write('HSET', Key.progress, progress_fields)
+  -- The client sends few enough updates for one command (see `BATCH`).
+  if #progress_fields > 0 then redis.call('HSET', Key.progress, unpack(progress_fields)) end
   return table.concat(codes)
 end
 

@@ -1,5 +1,6 @@
 -- Stores the last updates of a worker's jobs, acknowledges (acks) how their attempts ended, and claims new jobs. A busy
 -- worker needs only this call. Redis does not roll back a script that fails, so all checks come before the first write.
+-- job_complete.lua handles the simplest of these calls, and must decline a queue that uses any feature added here.
 --
 --! keys: JOB_KEYS key_order key_state key_expiry entities entity_index outbox wake?
 --! args:

@@ -11,10 +11,13 @@ local apply_updates = require('jobs/ack/apply_updates')
 
 local updates, updates_end, writes_steps = apply_updates.read(args_read, tonumber(update_count))
 if #ARGV ~= updates_end then return redis.error_reply('HOLDFAST_ARGUMENTS job_update') end
--- Redis does not roll back a script that fails, so check the keys before the first write. `Key.runs` is read first.
-AssertType.hash(Key.definitions)
+-- Redis does not roll back a script that fails, so check the keys before the first write.
+-- Every call reads `Key.runs` before it writes. A single update without steps also reads its log or definition first.
 AssertType.hash(Key.progress)
-AssertType.hash(Key.logs)
+if #updates > 1 or writes_steps then
+  AssertType.hash(Key.definitions)
+  AssertType.hash(Key.logs)
+end
 if writes_steps then
   require('lib/clock') -- sends TIME, which an ACL can deny
   AssertType.hash(Key.steps)

@@ -1,7 +1,6 @@
 -- Reads job definitions (type, options and payload) for a claim, within a limit on the size of its reply.
 local BYTES_MAX = 512 * 1024 -- a soft limit: the chunk that crosses it is still returned
 local CUT_BYTES = 32 * 1024 * 1024 -- a chunk is cut after the job that crosses this size
-local LARGE_BYTES = 128 * 1024 -- from this size, copying a definition through Lua costs more than a separate read
 
 local function read_values(...)
   return redis.call('HMGET', Key.definitions, ...)
@@ -11,7 +10,7 @@ local function read_values_or_sizes(...)
   local chunk = {}
   for index, id in ipairs({ ... }) do
     local size = redis.call('HSTRLEN', Key.definitions, id)
-    chunk[index] = size >= LARGE_BYTES and size or redis.call('HGET', Key.definitions, id)
+    chunk[index] = size >= ClaimSize.LARGE_BYTES and size or redis.call('HGET', Key.definitions, id)
   end
   return chunk
 end
@@ -46,7 +45,7 @@ end
 local function read_for_reply(ids)
   local is_large = ids[1]
     and redis.acl_check_cmd('HSTRLEN', Key.definitions, ids[1])
-    and redis.call('HSTRLEN', Key.definitions, ids[1]) >= LARGE_BYTES
+    and redis.call('HSTRLEN', Key.definitions, ids[1]) >= ClaimSize.LARGE_BYTES
   return read_chunks(ids, is_large and read_values_or_sizes or read_values)
 end
 

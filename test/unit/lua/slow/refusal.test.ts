@@ -98,6 +98,12 @@ describe.each(SCRIPT_NAMES)('%s', (name) => {
   })
 })
 
+test.each(['run', 'progress', 'logs'])('a single update writes nothing if %s has the wrong type', async (role) => {
+  await fillAndWait()
+  await queue.redis.set(queue.key(role), '1')
+  expect(await refused('job_update', [1, 'r1', tokens.get('r1') ?? '', 'j2', 9, 1, '7 1 {}'])).toContain('WRONGTYPE')
+})
+
 describe('with a revoked ACL permission', () => {
   const WRITES = 'HSET HSETNX HDEL HINCRBY ZADD ZREM ZREMRANGEBYRANK RPUSH LTRIM LSET DEL'.split(' ')
   const moving = SCRIPT_NAMES.filter(

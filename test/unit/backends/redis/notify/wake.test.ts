@@ -90,6 +90,14 @@ test('passes a token on when a worker leaves jobs behind, but not on every claim
   expect(own.tokens()).toEqual(['a', 'a'])
 })
 
+test('pushes only the token of its group if the ack saw a token in the list of the queue', () => {
+  const own = start()
+  const group = { name: 'work', size: () => 2, canStandIn: () => true, othersIn: () => ['mail'] }
+  worker(own, ['a'], false).subscription.joinGroup?.(group)
+  own.wake.workRemains('a', true, true)
+  expect([own.tokens(), own.servers.count('wake_push')]).toEqual([[], 1])
+})
+
 test('waits on all wanted queues and reports the queue that gave a token', async () => {
   const own = start()
   const { heard } = worker(own, ['a', 'b'])
