@@ -47,14 +47,17 @@ export async function readHotJobs(
 async function toJob({ session, queue }: QueueContext, row: readonly RedisReply[]): Promise<HotJob | null> {
   const [id, run, mayOutputExpire, pairs] = [textOf(row[0]), bufferOf(row[1]), row[2] === 1, listOf(row[3])]
   const job: HotJob = { id, run, mayOutputExpire, values: new Map(), largeValues: [] }
+  const largeNames: string[] = []
   for (let index = 0; index < pairs.length; index += 2) {
     const [name, valueOrSize] = [textOf(pairs[index]), pairs[index + 1]]
-    if (typeof valueOrSize !== 'number') {
-      job.values.set(name, bufferOf(valueOrSize))
-      continue
-    }
+    if (typeof valueOrSize === 'number') largeNames.push(name)
+    else job.values.set(name, bufferOf(valueOrSize))
+  }
+  const reads = largeNames.map(async (name) => {
     const key = session.keys(queue).key(name === ValueKind.INPUT ? Key.definitions : Key.outputs)
-    const value = await session.servers.command('HGET', key, [key, id])
+    return { name, value: await session.servers.command('HGET', key, [key, id]) }
+  })
+  for (const { name, value } of await Promise.all(reads)) {
     if (!Buffer.isBuffer(value) || (name === ValueKind.INPUT && !isHotDefinition(value))) return null
     job.values.set(name, value)
     job.largeValues.push(value)

@@ -8,7 +8,7 @@ import { bufferOf, numberOf, optionalText } from '../reply.ts'
 import { BATCH } from '../session.ts'
 import { auditBucket, type QueueContext, readBucket, runOnBucket } from './buckets.ts'
 import { Compressor } from './compression.ts'
-import { type HotJob, readHotJobs } from './hot-jobs.ts'
+import { type HotJob, type HotJobs, readHotJobs } from './hot-jobs.ts'
 import { missingValues } from './lookup.ts'
 import { decodeParts, digestOf, inputOf, pointerOf, toParts } from './parts.ts'
 
@@ -30,18 +30,23 @@ export async function archiveJobs(
   idsInQueue: readonly string[],
   jobBytesMin = JOB_BYTES_MIN,
 ): Promise<number> {
-  let movedCount = 0
-  for (let offset = 0; offset < idsInQueue.length; ) {
-    if (offset > 0 && (await context.proceed?.()) === false) break
-    const ids = idsInQueue.slice(offset, offset + BATCH.leases)
-    const { readCount, jobs, swapCount } = await readHotJobs(context, ids, jobBytesMin)
-    offset += readCount
-    if (jobs.length > 0) movedCount += await writeBucket(context, jobs, swapCount)
+  const readFrom = (start: number): Promise<HotJobs> | null =>
+    start < idsInQueue.length ? readHotJobs(context, idsInQueue.slice(start, start + BATCH.leases), jobBytesMin) : null
+  let [offset, movedCount] = [0, 0]
+  let batch = await readFrom(offset)
+  while (batch !== null) {
+    offset += batch.readCount
+    // One large job fills a batch, so round trips limit the rate. The next read therefore overlaps this write.
+    const [next, writtenCount] = await Promise.all([readFrom(offset), writeBucket(context, batch)])
+    movedCount += writtenCount
+    if (next !== null && (await context.proceed?.()) === false) break
+    batch = next
   }
   return movedCount
 }
 
-async function writeBucket(context: MoveContext, jobs: readonly HotJob[], swapCount: string): Promise<number> {
+async function writeBucket(context: MoveContext, { jobs, swapCount }: HotJobs): Promise<number> {
+  if (jobs.length === 0) return 0
   const bucket = digestOf(jobs.map(({ run }) => run)).slice(0, BUCKET_NAME_CHARS)
   const args: RedisArgument[] = [bucket, context.leavesMarks ? Flag.ON : Flag.OFF, swapCount]
   const compressor = new Compressor()

@@ -1,7 +1,7 @@
 /** Tests jobs whose input or output the archive reads outside its script, or leaves in place. */
 import { randomBytes } from 'node:crypto'
 import { connect, defineJob, handle } from 'holdfast'
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { archiveAll, archiveKeys, miscounts, storeOf } from '../../../../support/redis/archive/support.ts'
 import { openBackend } from '../../../../support/redis/support.ts'
 import { RedisServer } from '../../../../support/servers/redis-server.ts'
@@ -82,6 +82,20 @@ test('skips a job that changes around the separate read', async () => {
   aroundRead(() => hf.remove(id))
   expect(await archiveAll(backend)).toBe(0)
   expect(await archiveKeys(server)).toEqual([])
+})
+
+test('reads an input and output together, and starts the next read before a write', async () => {
+  const { backend, finish, aroundRead } = await open()
+  await finish([randomBytes(2 * LARGE), randomBytes(2 * LARGE)])
+  const { session } = storeOf(backend)
+  const [scripts, commands] = [vi.spyOn(session.servers, 'run'), vi.spyOn(session.servers, 'command')]
+  aroundRead(
+    () => Promise.resolve(),
+    async () => expect(commands.mock.calls.filter(([name]) => name === 'HGET')).toHaveLength(2),
+  )
+  expect(await archiveAll(backend)).toBe(2)
+  const names = scripts.mock.calls.map(([{ name }]) => name).filter((name) => name.startsWith('archive_'))
+  expect(names).toEqual(['archive_read', 'archive_read', 'archive_write', 'archive_write'])
 })
 
 test('skips a large job with a corrupt definition', async () => {
