@@ -72,6 +72,12 @@ type Changes = Readonly<Record<string, () => Promise<unknown>>>
 const ACCEPTED: Changes = {
   'a delayed job': () => queue.enqueue(['later', '0  900  ']),
   'a pending retry': () => failLast('retry', 700),
+  'a due job behind the backlog': async () => {
+    await queue.enqueue([`due${clock.now()}`, '0  1  '])
+    clock.advance(1)
+    await queue.claim(0)
+  },
+  'a signal for another job': () => queue.run('job_signal', [9, 'j4', 'key', '"go"', 'j1']),
   'a dead letter': () => failLast('dead', 'X'),
   'a concurrency key without a limit': () => queue.enqueue(['keyed', '@1 a 0    ']),
   'a client that awaits results': () => queue.run('queue_wait', [500]),

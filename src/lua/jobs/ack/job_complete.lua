@@ -35,13 +35,17 @@ local pause_record, has_dependencies, has_sequences, placeholders, orphans, limi
   ))
 if pause_record or has_dependencies or has_sequences then return nil end
 if (placeholders and placeholders ~= '0') or (orphans and not Counter.has_up_to_10_digits(orphans)) then return nil end
-local next_due = ''
+local next_due, first_ready, has_steps = '', nil, false
 if redis.call('EXISTS', Key.scheduled, Key.retrying, Key.ready, Key.deadlines, Key.dedupe, Key.steps) > 0 then
-  if redis.call('EXISTS', Key.ready, Key.deadlines, Key.dedupe, Key.steps) > 0 then return nil end
+  if redis.call('EXISTS', Key.deadlines, Key.dedupe) > 0 then return nil end
+  -- A due retry can wait in `Key.ready` for a whole backlog. Its score is its negated priority.
+  local entry, score = unpack(redis.call('ZRANGE', Key.ready, '0', '0', 'WITHSCORES'))
+  if entry and tonumber(score) ~= 0 then return nil end
+  first_ready, has_steps = entry, redis.call('HLEN', Key.steps) > 0
   local due_at =
     math.min(SortedSet.lowest_score(Key.scheduled) or math.huge, SortedSet.lowest_score(Key.retrying) or math.huge)
   if due_at <= now then return nil end
-  next_due = Format.integer(due_at)
+  if due_at < math.huge then next_due = Format.integer(due_at) end
 end
 
 -- 2. Prepare the completions, as ack_retained.lua does. Most lists have the argument pairs of one HSET or ZADD.
@@ -54,6 +58,7 @@ for offset = args_read, #ARGV - 1, ArgCount.RETAINED_ACK do
   local leased_prefix = RunState.RUNNING .. token .. '|'
   -- @guard redis-plain-completion-checks-token
   if string.sub(record, 1, #leased_prefix) ~= leased_prefix then return nil end
+  if has_steps and redis.call('HGET', Key.steps, StepField.HEADER .. id) then return nil end -- may have unread signals
   local index, flags = #completed_ids + 1, ''
   if output == Encoding.UNDEFINED then
     flags = FinishFlag.OUTPUT_UNDEFINED
@@ -71,6 +76,7 @@ end
 local count = math.max(0, limit)
 local entries = redis.call('LRANGE', Key.fifo, '0', string.format('%d', math.min(count, ClaimSize.FEW_JOBS)))
 local has_more = #entries > count
+if first_ready and not (has_more and entries[#entries] < first_ready) then return nil end
 if has_more then entries[#entries] = nil end
 if #entries > ClaimSize.FEW_JOBS then return nil end
 local limits = limits_text and require('limits/unreached_limits').read(limits_text, #entries, #completed_ids)
