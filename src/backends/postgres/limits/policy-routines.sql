@@ -5,8 +5,8 @@
 -- Callers first wait in line for an advisory lock. PostgreSQL grants that lock in order, whereas each update of a row
 -- wakes all its waiters. The row lock is still needed, because policy changes and earlier releases take only that one.
 --
--- A lock timeout is an error only if nobody got the row during the wait. Otherwise the line is merely long, and the
--- function returns `is_busy` without the lock.
+-- A lock timeout is an error only if one session kept the row for the whole wait. Otherwise the line is moving, and
+-- the function returns `is_busy` without the lock.
 CREATE OR REPLACE FUNCTION holdfast.queue_lock(
   in_ns integer, in_queue text, OUT policy holdfast.queue_policy, OUT is_busy boolean
 ) LANGUAGE plpgsql AS $body$
