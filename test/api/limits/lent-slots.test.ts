@@ -81,7 +81,6 @@ async function lendToMail(lender: Sync, mailMs: number) {
 
 test.each<[string, Sync]>([
   ['a grant', (key, ctx) => page(key, ctx, '2s')],
-  ['the timeout of a step', (key, ctx) => ctx.step('page', () => page(key, ctx), { timeout: '2s' }).catch(() => null)],
   ['a sleep', (key, ctx) => Promise.race([page(key, ctx), ctx.sleep('enough', '2s')])],
 ])('regains a slot before it continues after %s', async (_, run) => {
   let hasContinued = false
@@ -142,11 +141,40 @@ test.each([
   expect(await sendsMail()).toBe(runs)
 })
 
-test('does not spend the timeout of a step on the wait for a slot', async () => {
+test('regains a slot before it continues after a step has given up its take', async () => {
+  let giveUp = (_: Error): void => undefined
+  let hasContinued = false
+  const givenUp = new Promise((_, reject) => {
+    giveUp = reject
+  })
+  const { pass, counts } = await lendToMail(async (key, ctx) => {
+    await ctx.step('page', () => Promise.race([page(key, ctx), givenUp])).catch(() => null)
+    hasContinued = true
+  }, 4_000)
+  await pass(2_000)
+  giveUp(new Error('too late'))
+  await pass(1_500)
+  expect([hasContinued, (await counts()).running]).toEqual([false, 3])
+  await pass(1_000)
+  expect(hasContinued).toBe(true)
+})
+
+test('keeps the slot in a step with a timeout, which neither times out nor exceeds the concurrency', async () => {
   const run: Sync = (key, ctx) => ctx.step('page', () => page(key, ctx, '2s'), { timeout: '3s' })
-  const { hf, wait, pass, id } = await lendToMail(run, 4_000)
-  await pass(5_000)
+  const { hf, wait, pass, counts, id } = await lendToMail(run, 4_000)
+  await pass(1_500)
+  expect(await counts()).toMatchObject({ running: 2, queued: 1 })
+  await pass(1_000)
   expect(await wait(hf.get(id))).toMatchObject({ state: 'completed' })
+})
+
+test('lends the slot once a step with a timeout has finished', async () => {
+  const { pass, counts } = await lendToMail(async (key, ctx) => {
+    await ctx.step('first', () => page(`${key}-first`, ctx, '2s'), { timeout: '3s' })
+    await page(key, ctx)
+  }, 60_000)
+  await pass(3_000)
+  expect(await counts()).toMatchObject({ running: 3, queued: 0 })
 })
 
 test('does not lend the slot of a batch', async () => {

@@ -343,15 +343,16 @@ export class LimitTakes {
     const { clock, limitSlots } = this.#owner.env
     const [takes, soon] = [this.#awaited, clock.monotonic() + SHORT_WAIT_MS]
     if (takes[0] === undefined || takes.some(({ dueAt }) => dueAt === null || dueAt <= soon)) return
-    limitSlots?.onWaiting(this.#owner, splitLimitId(takes[0].joint.awaited.id).name)
+    // A wait for a slot would use up a step's timeout. Pausing the timeout would not be enough: the take could lose its
+    // units during that wait, and need another window.
+    const mayLend = this.host?.hasTimedStep() === false
+    limitSlots?.onWaiting(this.#owner, splitLimitId(takes[0].joint.awaited.id).name, mayLend)
   }
 
   /** Must precede whatever lets the handler continue. Returns null unless the slot is lent. */
   regainSlot(): Promise<void> | null {
     const regained = this.#owner.env.limitSlots?.regain(this.#owner) ?? null
     if (regained === null) return null
-    // Pausing the timeout would not be enough: the take could lose its units during the wait, and need another window.
-    if (this.host?.hasTimedStep()) this.takeSlotBack()
     this.#owner.activity?.pauseDuring(regained)
     return this.#waited.runDuring(regained)
   }

@@ -128,7 +128,7 @@ export class StepCall {
 
   /**
    * Runs the step to its outcome. Rethrows the function's error if the failure is not to be stored as a checkpoint.
-   * A try can time out while the run has lent its slot, so `regainSlot` follows each failure.
+   * A try can fail while the run has lent its slot, so `regainSlot` follows each failure.
    */
   async runToOutcome(firstTry: number, regainSlot: () => Promise<void> | null): Promise<StepOutcome> {
     const { owner, name } = this.#parts

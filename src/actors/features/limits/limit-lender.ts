@@ -32,15 +32,16 @@ export class LimitLender implements LimitSlots, Collaborator, WorkerService {
     return this.#waits.size - this.#lenders.size
   }
 
-  onWaiting(run: AttemptOwner, limitName: string): void {
+  onWaiting(run: AttemptOwner, limitName: string, mayLend: boolean): void {
     if (this.#waits.has(run)) return
     const { dispatcher, env } = this.host
     const { heldSlots } = this
     this.#waits.set(run, limitName)
     this.#reportSoon()
     const handler = env.handlers.get(run.job)
+    if (!mayLend || heldSlots < dispatcher.concurrency / 2) return
     // A thread stays with its run, and the jobs of a batch share their slot.
-    if (heldSlots < dispatcher.concurrency / 2 || handler?.kind !== 'inline' || handler.batch !== undefined) return
+    if (handler?.kind !== 'inline' || handler.batch !== undefined) return
     this.#lenders.set(run, handler)
     this.#hasOtherBacklog = false
     dispatcher.releasePrefetched((job) => env.handlers.get(job) === handler)
