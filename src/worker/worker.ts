@@ -364,8 +364,7 @@ export class Worker {
   pause(): Promise<void>
   async pause(options?: WorkerPauseOptions): Promise<void> {
     // Other arguments are ignored, because an event listener receives a signal's name or an error.
-    const wait = options?.wait
-    await this.#runtime.pause(wait === undefined || parseFlag(wait, 'options.wait'))
+    await this.#runtime.pause(options?.wait !== false)
   }
 
   /**

@@ -119,12 +119,10 @@ it('does not deadlock handlers that share one pause({ wait: false })', async () 
   expect(await countsAfter(1_000)).toMatchObject({ completed: 2, queued: 1 })
 })
 
-it('rejects an invalid wait option, and ignores the arguments of an event', async () => {
+it('ignores the arguments of an event', async () => {
   const { worker, settle } = await stage({ handlers: [handle(task, () => 1)], paused: false })
-  await expect(worker.pause({ wait: 'no' as never })).rejects.toThrow('options.wait: expected true or false')
-  expect(worker.isPaused).toBe(false)
   const listener: (event: unknown) => Promise<void> = worker.pause.bind(worker)
-  for (const event of ['SIGUSR2', null, { code: 'EPIPE' }]) await settle(listener(event))
+  for (const event of ['SIGUSR2', null, { code: 'EPIPE' }, { wait: 5_000 }]) await settle(listener(event))
   expect(worker.isPaused).toBe(true)
 })
 
