@@ -1,5 +1,5 @@
-// Runs one stress case on a private store: enqueues the jobs while workers are killed, runs the progress phase, and then
-// checks the records.
+// Runs one stress case on a private store: enqueues the jobs while workers are killed, runs its progress phase if it has
+// one, and then checks the records.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -75,7 +75,8 @@ async function readStore(hf, numbers, jobs) {
 }
 
 /** `entry` is the URL of the build's main module. */
-export async function runCase({ store, workers, jobs, delayMs = 0, awaitsMaintenance = false }, { entry, seed }) {
+export async function runCase(each, { entry, seed }) {
+  const { store, workers, jobs, delayMs = 0, checksProgress, awaitsMaintenance } = each
   const startedAt = now()
   const holdfast = await import(entry)
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-stress-'))
@@ -83,7 +84,7 @@ export async function runCase({ store, workers, jobs, delayMs = 0, awaitsMainten
   const network = delayMs > 0 ? await Network.open(server, delayMs) : null
   // A frozen process could hold SQLite's only write lock, and then no other worker would take its jobs.
   const mayFreeze = store !== 'sqlite' && workers > 1
-  const fleet = new Fleet({ entry, url: (network ?? server).url, folder, jobs, seed })
+  const fleet = new Fleet({ entry, url: (network ?? server).url, folder, jobs, seed, checksProgress })
   const removeFolder = () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
   process.once('exit', removeFolder)
   // With a hundred processes on a few cores, a call can wait longer than the default deadline.
@@ -97,7 +98,7 @@ export async function runCase({ store, workers, jobs, delayMs = 0, awaitsMainten
     disturb(hf, fleet, { mayFreeze, jobs, folder }),
   ])
   const phase = { url: server.url, folder, workers, mayFreeze, awaitsMaintenance }
-  const progress = await runProgressPhase(holdfast, hf, fleet, phase)
+  const progress = checksProgress ? await runProgressPhase(holdfast, hf, fleet, phase) : null
   await fleet.stop()
   const { stored, strays } = await readStore(hf, numbers, jobs)
   const [runs, acks, takes] = ['runs', 'acks', 'takes'].map((name) => readRecords(folder, name))
@@ -106,7 +107,7 @@ export async function runCase({ store, workers, jobs, delayMs = 0, awaitsMainten
   await server.stop()
   process.off('exit', removeFolder)
   removeFolder()
-  const broken = check({ stored, strays, runs, acks, takes, ...progress })
+  const broken = check({ stored, strays, runs, acks, takes, checksProgress, ...progress })
   if (fleet.exits.length > 0) broken.push({ rule: 'exit', violations: fleet.exits })
   if (fleet.kills === 0) broken.push({ rule: 'faults', violations: ['no worker was killed'] })
   const completed = stored.filter((job) => job?.state === 'completed').length

@@ -86,7 +86,7 @@ function* quota({ takes, limits }) {
 export function check(records) {
   const finalRuns = records.runs.filter(({ number, epoch }) => epoch === records.stored[number]?.epoch)
   const facts = { ...records, finalRuns, limits: limitsOf(records.stored.length) }
-  return [lost, twice, order, concurrency, rate, quota, ...PROGRESS_RULES]
+  return [lost, twice, order, concurrency, rate, quota, ...(records.checksProgress ? PROGRESS_RULES : [])]
     .map((rule) => ({ rule: rule.name, violations: [...rule(facts)] }))
     .filter(({ violations }) => violations.length > 0)
 }

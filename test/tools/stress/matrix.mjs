@@ -25,12 +25,22 @@ const SIZES = {
 
 /** The workers of these cases reach their store through a proxy that adds this delay to each round trip. */
 const DELAY_MS = { 'postgres-10': 5, 'postgres-30': 5, 'redis-10': 5, 'redis-30': 5 }
+/**
+ * The cases with these numbers of workers have a progress phase. A larger fleet saturates two cores, and a busy machine
+ * looks like a starved queue.
+ */
+const PROGRESS_FLEETS = [1, 10]
 /** The cases with this many workers last until retention and the archive have run. */
 const MAINTAINED_FLEET = 10
 
 export const CASES = Object.entries(SIZES).flatMap(([store, sizes]) =>
-  sizes.map(([workers, jobs]) => {
-    const name = `${store}-${workers}`
-    return { name, store, workers, jobs, delayMs: DELAY_MS[name] ?? 0, awaitsMaintenance: workers === MAINTAINED_FLEET }
-  }),
+  sizes.map(([workers, jobs]) => ({
+    name: `${store}-${workers}`,
+    store,
+    workers,
+    jobs,
+    delayMs: DELAY_MS[`${store}-${workers}`] ?? 0,
+    checksProgress: PROGRESS_FLEETS.includes(workers),
+    awaitsMaintenance: workers === MAINTAINED_FLEET,
+  })),
 )

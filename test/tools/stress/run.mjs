@@ -9,11 +9,11 @@ import '../../../scripts/certificates.mjs'
 import { COLLECT_LESS } from '../../support/tuning.mjs'
 import { CASES } from './matrix.mjs'
 import { BUGS, buildWithBug, PLANTED_FOLDER } from './planted.mjs'
+import { PROGRESS_RULES } from './progress-checker.mjs'
 
 const HOUR_MS = 3_600_000
 /** A case often leaves a core idle, for example while it waits for leases to expire. */
 const CASES_AT_ONCE = 3
-/** A case with this many workers runs alone, because it needs about 8 GB of memory and would starve other cases. */
 const LARGE_FLEET = 100
 const { values, positionals: names } = parseArgs({
   allowPositionals: true,
@@ -28,6 +28,8 @@ function fail(message) {
 }
 
 const isSelected = (...own) => names.length === 0 || own.some((name) => names.includes(name))
+/** A large fleet needs about 8 GB of memory. The progress phase of a fleet needs CPU time to spare. */
+const runsAlone = ({ workers, checksProgress }) => workers >= LARGE_FLEET || (checksProgress && workers > 1)
 const printRow = (...cells) => console.log(`| ${cells.map((cell) => cell.toLocaleString('en')).join(' | ')} |`)
 const describe = (broken) =>
   broken.map(({ rule, violations }) => `${rule} (${violations.length}): ${violations[0]}`).join('; ')
@@ -73,12 +75,14 @@ async function runMatrix() {
       results.push(broken.length === 0)
     }
   }
-  // Long cases start first, so that none runs alone at the end.
+  const runTogether = (pending) => Promise.all(Array.from({ length: CASES_AT_ONCE }, () => runEach(pending)))
   const cases = CASES.filter(({ name, store }) => isSelected(name, store))
-  cases.sort((one, other) => other.jobs - one.jobs || other.workers - one.workers)
-  await runEach(cases.filter(({ workers }) => workers >= LARGE_FLEET))
-  const others = cases.filter(({ workers }) => workers < LARGE_FLEET)
-  await Promise.all(Array.from({ length: CASES_AT_ONCE }, () => runEach(others)))
+  await runEach(cases.filter(runsAlone).sort((one, other) => other.workers - one.workers))
+  // Long cases start first, so that none runs alone at the end.
+  const others = cases.filter((each) => !runsAlone(each))
+  others.sort((one, other) => other.jobs - one.jobs || other.workers - one.workers)
+  await runTogether(others.filter(({ checksProgress }) => checksProgress))
+  await runTogether(others.filter(({ checksProgress }) => !checksProgress))
   return results
 }
 
@@ -87,7 +91,9 @@ async function runPlanted() {
   const results = []
   for (const bug of Object.keys(BUGS).filter((name) => isSelected(name))) {
     const [expected] = bug.split('-')
-    const each = { store: 'redis', workers: 1, jobs: 10_000, awaitsMaintenance: expected === 'maintenance' }
+    const checksProgress = PROGRESS_RULES.some(({ name }) => name === expected)
+    const awaitsMaintenance = expected === 'maintenance'
+    const each = { store: 'redis', workers: 1, jobs: 10_000, checksProgress, awaitsMaintenance }
     const { broken } = await runCase(each, { entry: buildWithBug(bug), seed })
     const isCaught = broken.some(({ rule }) => rule === expected)
     console.log(`${isCaught ? 'caught' : 'SURVIVED'}  ${bug}  ${describe(broken)}`)

@@ -5,7 +5,7 @@ import { progressHandlers, SLOTS } from './progress-workload.mjs'
 import { CONNECT_OPTIONS, defineJobs, limitsOf } from './workload.mjs'
 
 process.on('disconnect', () => process.exit())
-const { entry, url, folder, jobs, leaseMs } = JSON.parse(process.argv[2])
+const { entry, url, folder, jobs, leaseMs, checksProgress } = JSON.parse(process.argv[2])
 const holdfast = await import(entry)
 const [noteRun, noteAck, noteTake] = ['runs', 'acks', 'takes'].map((name) => openJournal(folder, name))
 const quota = holdfast.defineLimit('quota', [{ limit: limitsOf(jobs).perSecond, per: '1s' }])
@@ -39,5 +39,6 @@ const handlers = Object.entries(defineJobs(holdfast)).map(([kind, job]) =>
 const hf = await holdfast.connect(url, { ...CONNECT_OPTIONS, callDeadline: '2m' })
 const worker = await hf.worker({ handlers, concurrency: 100, lease: leaseMs })
 worker.on('completed', ({ input }) => noteAck(input, epochs.get(input)))
-await hf.worker({ handlers: progressHandlers(holdfast, folder), concurrency: SLOTS, lease: leaseMs })
+if (checksProgress)
+  await hf.worker({ handlers: progressHandlers(holdfast, folder), concurrency: SLOTS, lease: leaseMs })
 process.send('ready')
