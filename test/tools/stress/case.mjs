@@ -13,9 +13,10 @@ import { Fleet } from './fleet.mjs'
 import { countRecords, now, readRecords } from './journal.mjs'
 import { runProgressPhase } from './progress.mjs'
 import { KINDS, queueOf } from './progress-workload.mjs'
-import { CONNECT_OPTIONS, defineJobs, kindOf, limitsOf } from './workload.mjs'
+import { CONNECT_OPTIONS, defineJobs, kindOf, limitsOf, resultOf } from './workload.mjs'
 
 const BATCH = 1_000
+const RESULT_SAMPLE_STEP = 101
 const STALL_MS = 60_000
 const PROGRESS_QUEUES = new Set(KINDS.map(queueOf))
 const STORES = {
@@ -74,6 +75,15 @@ async function readStore(hf, numbers, jobs) {
   return { stored, strays }
 }
 
+/** Reads a sample of the results after maintenance, and returns the ids of the jobs whose result is wrong. */
+async function findWrongResults(hf, numbers) {
+  const wrong = []
+  for (const [id, number] of numbers)
+    if (number % RESULT_SAMPLE_STEP === 0 && (await hf.get(id))?.output !== resultOf(number, numbers.size))
+      wrong.push(id)
+  return wrong
+}
+
 /** `entry` is the URL of the build's main module. */
 export async function runCase(each, { entry, seed }) {
   const { store, workers, jobs, delayMs = 0, checksProgress, awaitsMaintenance } = each
@@ -84,7 +94,15 @@ export async function runCase(each, { entry, seed }) {
   const network = delayMs > 0 ? await Network.open(server, delayMs) : null
   // A frozen process could hold SQLite's only write lock, and then no other worker would take its jobs.
   const mayFreeze = store !== 'sqlite' && workers > 1
-  const fleet = new Fleet({ entry, url: (network ?? server).url, folder, jobs, seed, checksProgress })
+  const fleet = new Fleet({
+    entry,
+    url: (network ?? server).url,
+    folder,
+    jobs,
+    seed,
+    checksProgress,
+    awaitsMaintenance,
+  })
   const removeFolder = () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
   process.once('exit', removeFolder)
   // With a hundred processes on a few cores, a call can wait longer than the default deadline.
@@ -101,13 +119,14 @@ export async function runCase(each, { entry, seed }) {
   const progress = checksProgress ? await runProgressPhase(holdfast, hf, fleet, phase) : null
   await fleet.stop()
   const { stored, strays } = await readStore(hf, numbers, jobs)
+  const wrongResults = awaitsMaintenance ? await findWrongResults(hf, numbers) : []
   const [runs, acks, takes] = ['runs', 'acks', 'takes'].map((name) => readRecords(folder, name))
   await hf.close()
   network?.close()
   await server.stop()
   process.off('exit', removeFolder)
   removeFolder()
-  const broken = check({ stored, strays, runs, acks, takes, checksProgress, ...progress })
+  const broken = check({ stored, strays, runs, acks, takes, wrongResults, checksProgress, ...progress })
   if (fleet.exits.length > 0) broken.push({ rule: 'exit', violations: fleet.exits })
   if (fleet.kills === 0) broken.push({ rule: 'faults', violations: ['no worker was killed'] })
   const completed = stored.filter((job) => job?.state === 'completed').length

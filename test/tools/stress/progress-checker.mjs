@@ -32,8 +32,9 @@ function* allowance({ starts, from, allowanceTo }) {
   }
 }
 
-function* maintenance({ isMaintained }) {
-  if (!isMaintained) yield 'retention or the archive did not run'
+function* maintenance({ skippedMaintenance, wrongResults }) {
+  for (const task of skippedMaintenance) yield `${task} did not run`
+  for (const id of wrongResults) yield `job ${id} has a wrong result`
 }
 
 export const PROGRESS_RULES = [progress, allowance, maintenance]

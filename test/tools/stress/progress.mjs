@@ -39,11 +39,14 @@ async function hasArchived(url) {
   return JSON.parse(stdout).bytes > 0
 }
 
-/** Returns false unless retention has deleted the given job, and the archive has run, before the deadline. */
+/** Waits until retention has deleted the given job, and the archive has run. Returns the tasks that miss the deadline. */
 async function waitForMaintenance(hf, url, expiringId) {
-  for (const deadline = now() + MAINTENANCE_MS; now() < deadline; await sleep(5_000))
-    if ((await hf.get(expiringId)) === null && (await hasArchived(url))) return true
-  return false
+  for (const deadline = now() + MAINTENANCE_MS; ; await sleep(5_000)) {
+    const skipped = []
+    if ((await hf.get(expiringId)) !== null) skipped.push('retention')
+    if (!(await hasArchived(url))) skipped.push('the archive')
+    if (skipped.length === 0 || now() >= deadline) return skipped
+  }
 }
 
 /** Returns the records for the progress rules. */
@@ -65,9 +68,9 @@ export async function runProgressPhase(holdfast, hf, fleet, { url, folder, worke
     fleet.freezeOne([readRecords(folder, 'starts').reduce((one, other) => (one.from > other.from ? one : other)).pid])
     await sleep(FREEZE_MS)
   }
-  const isMaintained = !awaitsMaintenance || (await waitForMaintenance(hf, url, first.id))
+  const skippedMaintenance = awaitsMaintenance ? await waitForMaintenance(hf, url, first.id) : []
   const to = now()
   clearInterval(producer)
   await Promise.all(enqueues)
-  return { starts: readRecords(folder, 'starts'), workers, from, allowanceTo, to, isMaintained }
+  return { starts: readRecords(folder, 'starts'), workers, from, allowanceTo, to, skippedMaintenance }
 }

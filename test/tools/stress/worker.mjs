@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { now, openJournal } from './journal.mjs'
 import { progressHandlers, SLOTS } from './progress-workload.mjs'
-import { CONNECT_OPTIONS, defineJobs, limitsOf } from './workload.mjs'
+import { CONNECT_OPTIONS, defineJobs, limitsOf, resultOf } from './workload.mjs'
 
 process.on('disconnect', () => process.exit())
-const { entry, url, folder, jobs, leaseMs, checksProgress } = JSON.parse(process.argv[2])
+const { entry, url, folder, jobs, leaseMs, checksProgress, awaitsMaintenance } = JSON.parse(process.argv[2])
 const holdfast = await import(entry)
 const [noteRun, noteAck, noteTake] = ['runs', 'acks', 'takes'].map((name) => openJournal(folder, name))
 const quota = holdfast.defineLimit('quota', [{ limit: limitsOf(jobs).perSecond, per: '1s' }])
@@ -34,6 +34,7 @@ const handlers = Object.entries(defineJobs(holdfast)).map(([kind, job]) =>
     epochs.set(number, ctx.leaseEpoch)
     await WORK[kind]?.(number, ctx)
     noteRun(number, ctx.leaseEpoch, from, now())
+    if (awaitsMaintenance) return resultOf(number, jobs)
   }),
 )
 const hf = await holdfast.connect(url, { ...CONNECT_OPTIONS, callDeadline: '2m' })
