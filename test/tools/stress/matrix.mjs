@@ -1,26 +1,17 @@
 // The cases of the stress matrix. Each worker is a process.
 
 /** Pairs of workers and jobs. */
-const SQL_SIZES = [
+const SMALL_FLEETS = [
   [1, 10_000],
   [2, 100_000],
   [4, 1_000_000],
   [10, 100_000],
-  [30, 50_000],
-]
-const REDIS_SIZES = [
-  [1, 10_000],
-  [2, 1_000_000],
-  [4, 1_000_000],
-  [10, 100_000],
-  [30, 100_000],
-  [100, 50_000],
 ]
 const SIZES = {
-  sqlite: [...SQL_SIZES, [100, 10_000]],
-  postgres: [...SQL_SIZES, [100, 20_000]],
-  redis: REDIS_SIZES,
-  cluster: REDIS_SIZES,
+  sqlite: [...SMALL_FLEETS, [30, 50_000], [100, 10_000]],
+  postgres: [...SMALL_FLEETS, [30, 50_000], [100, 20_000]],
+  redis: [...SMALL_FLEETS, [30, 100_000], [100, 50_000]],
+  cluster: [...SMALL_FLEETS, [30, 100_000], [100, 50_000]],
 }
 
 /** The workers of these cases reach their store through a proxy that adds this delay to each round trip. */
