@@ -1,10 +1,10 @@
-/** Tests claims next to concurrent claims, acks and policy changes. */
+/** Tests claims next to concurrent claims, acks, enqueues and policy changes. */
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { Ack, ClaimedJob } from '#dist/src/backends/protocol/index.js'
 import { at, FreshStore, idsOf } from '../../../support/postgres/fresh-store.ts'
-import { claim, claimOf, complete, progress, release, sendAck } from '../../../support/protocol.ts'
+import { claim, claimOf, complete, progress, release, sendAck, stored } from '../../../support/protocol.ts'
 import { seed } from '../../../support/seeds.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 
@@ -31,6 +31,38 @@ it('sets a limit while a job is completed with progress, and causes no deadlock'
   }
   expect((await store.server.log()).slice(logBefore.length)).not.toMatch(/deadlock detected|lock timeout/)
   expect(await store.server.query("SELECT FROM holdfast.job WHERE state = 'running'")).toHaveLength(39)
+})
+
+it('starts the lease and takes the token after a job that arrives during a claim under limits', async () => {
+  const [beganAt, arrivedAt] = [1_800_000_000_000, 1_800_000_001_000]
+  const addOne = () => store.add(1, () => ({ concurrencyKey: 'tenant' }))
+  store.clock.freeze(beganAt)
+  const rate = { limit: 2, perMs: 1_000, burst: 2 }
+  await store.backend.call('queue.policy', { changes: [{ queue: 'default', fair: true, rate }] })
+  const ids = await addOne()
+  const blocker = await store.server.connect()
+  try {
+    // Stops the claim after it has locked the queue, and before it picks jobs.
+    await blocker.query('BEGIN')
+    await blocker.query('LOCK TABLE holdfast.key_state IN SHARE MODE')
+    const claimed = claim(await store.open(), { limit: 2, leaseMs: 30_000 })
+    await store.untilWaiting(1)
+    store.clock.freeze(arrivedAt)
+    ids.push(...(await addOne()))
+    await blocker.query('COMMIT')
+    expect(idsOf(await claimed)).toEqual(ids)
+  } finally {
+    await blocker.end()
+  }
+  expect(await stored(store.backend, at(ids, 1))).toMatchObject({
+    createdAt: arrivedAt,
+    startedAt: arrivedAt,
+    leaseExpiresAt: arrivedAt + 30_000,
+  })
+  await addOne()
+  expect(await claim(store.backend)).toEqual([])
+  store.clock.freeze(arrivedAt + 500)
+  expect(await claim(store.backend)).toHaveLength(1)
 })
 
 it(`leases each attempt once with 16 workers, and causes no deadlock (seed ${seed})`, async () => {

@@ -29,8 +29,9 @@ DECLARE
   allowance record;
   pass record;
   heads record;
-  now_us bigint;
   now_ms bigint;
+  start_us bigint;
+  start_ms bigint;
   running jsonb;
   slack bigint;
   picked bigint[];
@@ -71,8 +72,7 @@ BEGIN
     ON CONFLICT (namespace_id, queue) DO UPDATE SET limited = true
     RETURNING * INTO stored;
   END IF;
-  now_us := floor(extract(epoch FROM clock_timestamp()) * 1000000);
-  now_ms := now_us / 1000;
+  now_ms := floor(extract(epoch FROM clock_timestamp()) * 1000);
   IF holdfast.queue_is_paused(stored, now_ms) THEN RETURN; END IF;
 
   -- Step 2: index new keys, and read how much of each limit is in use.
@@ -113,12 +113,16 @@ BEGIN
       parked_under := parked_under || pass.parked_under;
     END IF;
     IF picked <> '{}' THEN
+      -- A picked job can be newer than `now_ms`. The passes keep that time, so that no key unblocks between them.
+      start_us := floor(extract(epoch FROM clock_timestamp()) * 1000000);
+      start_ms := start_us / 1000;
       RETURN QUERY
       UPDATE holdfast.job AS job
       SET
-        state = 'running', attempts = attempts + 1, worker_id = in_worker_id, started_at = now_ms, updated_at = now_ms,
-        lease_expires_at = now_ms + in_lease_ms, lease_epoch = greatest(lease_epoch + 1, now_us),
-        token = concat(greatest(lease_epoch + 1, now_us), ':', in_worker_id, ':', in_nonce, '.', in_ordinal + i - 1),
+        state = 'running', attempts = attempts + 1, worker_id = in_worker_id,
+        started_at = start_ms, updated_at = start_ms,
+        lease_expires_at = start_ms + in_lease_ms, lease_epoch = greatest(lease_epoch + 1, start_us),
+        token = concat(greatest(lease_epoch + 1, start_us), ':', in_worker_id, ':', in_nonce, '.', in_ordinal + i - 1),
         -- A topic job stays parked, and keeps its key in `own_key`.
         parked = partition_queue IS NOT NULL,
         concurrency_key = CASE WHEN partition_queue IS NULL THEN holdfast.job_key(concurrency_key, own_key) END,
@@ -144,8 +148,9 @@ BEGIN
     policy := holdfast.claim_index_parked(policy, parked_under, now_ms);
   END IF;
   IF policy.rate_limit IS NOT NULL AND granted > 0 THEN
-    policy.rate_debt := allowance.debt + granted * policy.rate_per_ms;
-    policy.rate_at := now_ms;
+    policy.rate_debt := holdfast.bucket_debt(policy.rate_limit, policy.rate_debt, policy.rate_at, start_ms)
+      + granted * policy.rate_per_ms;
+    policy.rate_at := start_ms;
   END IF;
   IF policy IS DISTINCT FROM stored THEN PERFORM holdfast.queue_advance(policy); END IF;
   IF in_partitions IS NULL AND NOT (is_limited OR is_for_others OR policy.fair) THEN

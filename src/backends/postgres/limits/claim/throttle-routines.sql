@@ -1,12 +1,13 @@
 -- How much room a queue's limits leave, and which limit throttles a claim. The rules are those of shared/limits.ts.
 
 -- `room` is the number of jobs that `maxInFlight` and `rate` allow to start, or NULL without those limits. `reason`
--- names the tighter one. `debt` is the current state of the token bucket.
+-- names the tighter one.
 CREATE OR REPLACE FUNCTION holdfast.queue_allowance(
-  policy holdfast.queue_policy, is_lifted boolean, now_ms bigint, OUT room bigint, OUT reason text, OUT debt bigint
+  policy holdfast.queue_policy, is_lifted boolean, now_ms bigint, OUT room bigint, OUT reason text
 ) LANGUAGE plpgsql STABLE AS $body$
 DECLARE
   slots bigint := policy.max_in_flight;
+  debt bigint;
 BEGIN
   IF slots IS NOT NULL AND NOT is_lifted THEN
     SELECT greatest(0, slots - count(*)) INTO slots
