@@ -1,6 +1,7 @@
 // Runs the stress matrix, and prints a Markdown table. All servers are private, and listen on loopback.
 //
 //   npm run stress -- [--seed N] [STORE | CASE ...]   such as `postgres` or `redis-100`
+//   npm run stress -- --jobs N CASE ...               runs these cases with another number of jobs
 //   npm run stress -- --planted [BUG ...]             checks that each rule reports its planted bugs
 import { fork } from 'node:child_process'
 import { rmSync } from 'node:fs'
@@ -17,9 +18,10 @@ const CASES_AT_ONCE = 3
 const LARGE_FLEET = 100
 const { values, positionals: names } = parseArgs({
   allowPositionals: true,
-  options: { planted: { type: 'boolean' }, seed: { type: 'string', default: '1' } },
+  options: { jobs: { type: 'string' }, planted: { type: 'boolean' }, seed: { type: 'string', default: '1' } },
 })
 const { planted, seed } = values
+const size = values.jobs === undefined ? {} : { jobs: Number(values.jobs) }
 
 /** The process of each case exits with this one. */
 function fail(message) {
@@ -76,7 +78,7 @@ async function runMatrix() {
     }
   }
   const runTogether = (pending) => Promise.all(Array.from({ length: CASES_AT_ONCE }, () => runEach(pending)))
-  const cases = CASES.filter(({ name, store }) => isSelected(name, store))
+  const cases = CASES.filter(({ name, store }) => isSelected(name, store)).map((each) => ({ ...each, ...size }))
   await runEach(cases.filter(runsAlone).sort((one, other) => other.workers - one.workers))
   // Long cases start first, so that none runs alone at the end.
   const others = cases.filter((each) => !runsAlone(each))
@@ -104,6 +106,8 @@ async function runPlanted() {
 
 const known = new Set(planted ? Object.keys(BUGS) : CASES.flatMap(({ store, name }) => [store, name]))
 for (const name of names) if (!known.has(name)) fail(`Unknown name '${name}'. Choose from: ${[...known].join(', ')}.`)
+if ('jobs' in size && !(Number.isSafeInteger(size.jobs) && size.jobs >= 10_000))
+  fail('--jobs must be a whole number of at least 10000.')
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => fail('The stress run was interrupted.'))
 setTimeout(() => fail('The stress run did not finish within an hour. Run one store at a time.'), HOUR_MS).unref()
 process.env.HOLDFAST_LOG ??= 'silent'
