@@ -21,3 +21,11 @@ export function openBackend(
 ): Promise<PostgresBackend> {
   return PostgresBackend.open({ ...PATIENT, ...storeOptions(namespace, options), location: parsePostgresUrl(url) })
 }
+
+/** Returns SQL that deletes all data, but keeps the namespaces and the schema. It covers tables that are added later. */
+export async function deleteAllSql(server: PostgresServer): Promise<string> {
+  const rows = await server.query(
+    "SELECT tablename FROM pg_tables WHERE schemaname = 'holdfast' AND tablename !~ '^(namespace|archive_)|migration'",
+  )
+  return rows.map(({ tablename }) => `DELETE FROM holdfast.${tablename}`).join('; ')
+}

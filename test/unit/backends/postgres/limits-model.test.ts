@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { ClaimedJob, MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { ServerClock } from '../../../support/clock/server-clock.ts'
-import { openBackend } from '../../../support/postgres/support.ts'
+import { deleteAllSql, openBackend } from '../../../support/postgres/support.ts'
 import { claimOf, complete, definition, release, retryIn } from '../../../support/protocol.ts'
 import { seeds } from '../../../support/seeds.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
@@ -17,7 +17,6 @@ import { openStore } from '../../../support/sqlite/support.ts'
 
 const START_MS = 1_800_000_000_000
 const STEPS = 80
-const TABLES = ['job', 'queue_policy', 'enqueue_limiter', 'throttle', 'key_state', 'key_hint']
 const QUEUE = 'limited'
 const RATES = [
   { limit: 1, perMs: 1_000, burst: 1 },
@@ -28,12 +27,14 @@ const RATES = [
 let clock: ServerClock
 let server: PostgresServer
 let postgres: PostgresBackend
+let deleteAll: string
 
 beforeAll(async () => {
   clock = await ServerClock.make()
   clock.freeze(START_MS)
   server = await PostgresServer.start({ env: clock.env, settings: { fsync: 'off' } })
   postgres = await openBackend(`${server.url}?connections=1&listen=off`, 'model')
+  deleteAll = await deleteAllSql(server)
 })
 afterAll(async () => {
   await postgres.close()
@@ -55,7 +56,7 @@ function comparable(reply: Reply<MessageType>): unknown {
 
 test.each(seeds(150))('claims like SQLite, seed %i', async (seed) => {
   clock.freeze(START_MS)
-  await server.query(TABLES.map((table) => `DELETE FROM holdfast.${table}`).join('; '))
+  await server.query(deleteAll)
   const sqlite = openStore({}, { now: () => clock.now(), monotonic: () => clock.now() })
   const random = new SeededRandom(seed)
   const oneOf = <T>(...values: T[]): T => values[Math.floor(random.next() * values.length)] as T

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import { ServerClock } from '../../../support/clock/server-clock.ts'
 import { fc } from '../../../support/fast-check.ts'
-import { openBackend } from '../../../support/postgres/support.ts'
+import { deleteAllSql, openBackend } from '../../../support/postgres/support.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { ALL_STATES, MODEL_TIMEOUT_MS, modelRun, play, RUN_OPTIONS } from '../model/store/store-commands.ts'
 import { excuseSameTime, Pair } from '../model/store/store-pair.ts'
@@ -15,37 +15,10 @@ import { excuseSameTime, Pair } from '../model/store/store-pair.ts'
 
 const START_MS = 1_800_000_000_000
 
-/**
- * Tables to empty between runs. The connection is reused, because planning takes longer than running the statements.
- */
-const TABLES = [
-  'job',
-  'archive',
-  'attempt',
-  'key',
-  'counter',
-  'queue_policy',
-  'enqueue_limiter',
-  'topic',
-  'throttle',
-  'worker',
-  'schedule',
-  'series',
-  'stream',
-  'stream_partition',
-  'event',
-  'event_waiting',
-  'publish_receipt',
-  'stream_group',
-  'sequence',
-  'enqueue_receipt',
-  'entity',
-  'retention_owner',
-]
-
 let clock: ServerClock
 let server: PostgresServer
 let backend: PostgresBackend
+let deleteAll: string
 
 beforeAll(async () => {
   clock = await ServerClock.make()
@@ -53,6 +26,7 @@ beforeAll(async () => {
   // This test does not cover durability.
   server = await PostgresServer.start({ env: clock.env, settings: { fsync: 'off' } })
   backend = await openBackend(`${server.url}?connections=1&listen=off`, 'model')
+  deleteAll = await deleteAllSql(server)
 })
 afterAll(async () => {
   await backend.close()
@@ -67,7 +41,8 @@ test(
     await fc.assert(
       fc.asyncProperty(modelRun, async (run) => {
         clock.freeze(START_MS)
-        await server.query(TABLES.map((table) => `DELETE FROM holdfast.${table}`).join('; '))
+        // All runs share one connection, because planning takes longer than running the statements.
+        await server.query(deleteAll)
         const pair = new Pair(
           {
             clock,

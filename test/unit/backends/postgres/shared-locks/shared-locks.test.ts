@@ -8,7 +8,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { type Dialect, plansOf } from '#dist/src/backends/sql/handlers.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
-import { openBackend } from '../../../../support/postgres/support.ts'
+import { deleteAllSql, openBackend } from '../../../../support/postgres/support.ts'
 import { PostgresServer } from '../../../../support/servers/postgres-server.ts'
 import { CASES, type Case } from './cases.ts'
 import { countLocks, type LockCounts } from './lock-observer.ts'
@@ -121,10 +121,7 @@ beforeAll(async () => {
   server = await PostgresServer.start({ settings: { fsync: 'off', autovacuum: 'off', jit: 'off' }, env: clock.env })
   backend = await openBackend(server.urlOf({ parameters: { notify: 'off' } }), 'default', { limits: LIMITS })
   observer = await server.connect()
-  const { rows } = await observer.query(
-    "SELECT tablename FROM pg_tables WHERE schemaname = 'holdfast' AND tablename !~ '^(namespace|archive_)|migration'",
-  )
-  deleteAll = rows.map(({ tablename }) => `DELETE FROM holdfast.${tablename}`).join('; ')
+  deleteAll = await deleteAllSql(server)
 })
 afterAll(async () => {
   await Promise.all([backend.close(), observer.end()])
