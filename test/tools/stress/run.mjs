@@ -106,6 +106,7 @@ async function runPlanted() {
 
 const known = new Set(planted ? Object.keys(BUGS) : CASES.flatMap(({ store, name }) => [store, name]))
 for (const name of names) if (!known.has(name)) fail(`Unknown name '${name}'. Choose from: ${[...known].join(', ')}.`)
+if ('jobs' in size && planted) fail('--jobs does not apply to --planted. Remove one of the two options.')
 if ('jobs' in size && !(Number.isSafeInteger(size.jobs) && size.jobs >= 10_000))
   fail('--jobs must be a whole number of at least 10000.')
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => fail('The stress run was interrupted.'))
