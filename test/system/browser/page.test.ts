@@ -98,6 +98,11 @@ test.each(SCREENS)('%s fits desktop and phone widths and passes accessibility ch
 describe('the overview', () => {
   test('shows a paused queue with the user and reason within 6 s, and can resume it', async () => {
     await hf.resume('mail')
+    // If the dashboard missed the resume, the next pause would be only a changed reason, which is refreshed less often.
+    await eventually(
+      async () => !(await (await fetch(`${base}/api/overview`)).text()).includes('the provider is down'),
+      'the dashboard has seen the resume',
+    )
     const page = await open()
     await dropTimersAbove(page, 2_000)
     await page.goto(base)
