@@ -1,16 +1,17 @@
 // The cases of the stress matrix. Each worker is a process.
 
-/** Pairs of workers and jobs. Only two cases have a million jobs, so that the matrix fits an hour on two slow cores. */
+/** Pairs of workers and jobs. One case per store has a million jobs, so that the matrix fits an hour on two cores. */
 const SMALL_FLEETS = [
   [1, 10_000],
   [2, 100_000],
+  [4, 1_000_000],
   [10, 100_000],
 ]
 const SIZES = {
-  sqlite: [...SMALL_FLEETS, [4, 250_000], [30, 50_000], [100, 10_000]],
-  postgres: [...SMALL_FLEETS, [4, 1_000_000], [30, 50_000], [100, 20_000]],
-  redis: [...SMALL_FLEETS, [4, 1_000_000], [30, 100_000], [100, 50_000]],
-  cluster: [...SMALL_FLEETS, [4, 250_000], [30, 100_000], [100, 50_000]],
+  sqlite: [...SMALL_FLEETS, [30, 50_000], [100, 10_000]],
+  postgres: [...SMALL_FLEETS, [30, 50_000], [100, 20_000]],
+  redis: [...SMALL_FLEETS, [30, 100_000], [100, 50_000]],
+  cluster: [...SMALL_FLEETS, [30, 100_000], [100, 50_000]],
 }
 
 /** The workers of these cases reach their store through a proxy that adds this delay to each round trip. */
