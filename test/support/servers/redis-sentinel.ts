@@ -11,7 +11,10 @@ import { service } from './services.ts'
 export interface RedisSentinelsOptions extends Omit<RedisServerOptions, 'cluster' | 'replicaOf'> {
   readonly replicas?: number
   readonly sentinels?: number
-  /** How long a master may be unresponsive before a Sentinel marks it as down. */
+  /**
+   * How long a master may be unresponsive before a Sentinel marks it as down. Keep it well above 1 s: a Sentinel can
+   * take that long to connect to a new master, and would then replace it too.
+   */
   readonly downAfterMs?: number
 }
 
@@ -41,7 +44,7 @@ export class RedisSentinels {
   /** Resolves when every Sentinel knows all others and all replicas, so that a failover can succeed. */
   static async start(options: RedisSentinelsOptions = {}): Promise<RedisSentinels> {
     await service('redis') // A missing program is not a startup error.
-    const { replicas = 1, sentinels = 3, downAfterMs = 1000, ...server } = options
+    const { replicas = 1, sentinels = 3, downAfterMs = 2000, ...server } = options
     const started: RedisServer[] = []
     const start = async (each: RedisServerOptions): Promise<RedisServer> => {
       const one = await RedisServer.start(each)
