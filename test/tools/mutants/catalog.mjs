@@ -641,6 +641,12 @@ export const MUTANTS = [
     test: 'a server report detects a different run id or replication id',
   },
   {
+    guard: 'timeout-resets-socket',
+    change: 'true',
+    file: 'test/unit/backends/reset-socket.test.ts',
+    test: 'resets a TCP socket',
+  },
+  {
     guard: 'redis-reports-partial-enqueue',
     change: 'true',
     file: 'test/unit/backends/partial-outcome.test.ts',
