@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs'
 
 /** The release that these tests belong to. */
-const OWN_VERSION = '1.1.0'
+const OWN_VERSION = '1.2.0'
 
 const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
 
