@@ -22,7 +22,6 @@ import {
 } from '../test/tools/compatibility/checkout.mjs'
 import { configureCompiler, configureVitest } from '../test/tools/compatibility/configure.mjs'
 import { EXCEPTIONS } from '../test/tools/compatibility/exceptions.mjs'
-import { layoutOf } from '../test/tools/compatibility/layout.mjs'
 import { MOVED_MODULES } from '../test/tools/compatibility/moved-modules.mjs'
 import { selectTests } from '../test/tools/compatibility/selection.mjs'
 import { surfaceOf, vanishedNames } from '../test/tools/compatibility/surface.mjs'
@@ -114,10 +113,9 @@ async function runTests() {
 const folder = createFolder()
 extractRelease(commit, folder)
 const releaseFiles = new TestFiles(folder)
-const { placeOf, unitTests } = layoutOf(commit)
 const { CI_SETS, projectsOf, storesOf } = await load(root, 'test/projects.ts')
 const selected = selectTests(
-  { files: releaseFiles, projects: (await load(folder, 'test/projects.ts')).projectsOf('all'), placeOf },
+  { files: releaseFiles, projects: (await load(folder, 'test/projects.ts')).projectsOf('all') },
   { files: new TestFiles(root), projects: CI_SETS.flatMap((set) => projectsOf(set)), storesOf },
 )
 const isPlanned = { changed: true, unchanged: !skipsUnchanged, 'all-stores': hasAllStores }
@@ -146,7 +144,7 @@ const vanished = hasStaticChecks ? await compareNames().catch((error) => [`could
 const typeChecks = hasStaticChecks ? [checkTypes()] : []
 const { files, errors } = isStatic || planned.length === 0 ? { files: [], errors: [] } : await runTests()
 const { passed, excepted, failures } = judge({
-  files: [...typeChecks, ...gatedResults(files, planned, unitTests)],
+  files: [...typeChecks, ...gatedResults(files, planned)],
   selected: [TYPE_CHECK, ...selected],
   exceptions: EXCEPTIONS,
   hasTitleFilter: filters.some((filter) => /^(-t|--testNamePattern)(=|$)/.test(filter)),

@@ -7,6 +7,7 @@ export const RELEASES = [
   { version: '0.8.0', commit: 'ebc863e0' },
   { version: '0.9.0', commit: '9446bc59' },
   { version: '1.0.0', commit: 'ca1e6fcf' },
+  { version: '1.1.0', commit: 'b306ea8b' },
 ]
 
 /** The release that must run side by side with the current build. */

@@ -31,6 +31,8 @@ const hasBlobs = './blobs' in entryPoints
 const hasEvents = 'defineEvent' in (await import(pathToFileURL(resolve(build, 'dist/src/index.js')).href))
 /** The data of `waiter-scene.mjs` arrived in 1.0.0. */
 const hasWaiters = !version.startsWith('0.')
+/** The data of `wait-scene.mjs` arrived in 1.1.0. */
+const hasExpectedWaits = hasWaiters && !version.startsWith('1.0.')
 const NODE_OPTIONS = `--import=${new URL('fixed-hostname.mjs', import.meta.url)}`
 
 const load = async (path) => (await runnerImport(join(here, '../support', path), { logLevel: 'error' })).module
@@ -58,6 +60,7 @@ function fill(store, url, env) {
   if (hasBlobs) save(`${store}-blobs.jsonl`, run('blob-scene.mjs', url, env))
   if (hasEvents) save(`${store}-events.jsonl`, run('event-scene.mjs', url, env))
   if (hasWaiters) save(`${store}-waiters.jsonl`, run('waiter-scene.mjs', url, env))
+  if (hasExpectedWaits) save(`${store}-waits.jsonl`, run('wait-scene.mjs', url, env))
 }
 
 function writeSqlite(env) {

@@ -34,7 +34,7 @@ export function describeMixedBuilds(version: string): void {
   test('a chat continues with the route of one build and the worker of the other', () =>
     mixedChat(previousDist(), CURRENT_DIST, `sqlite:${join(folder, 'chat.db')}`))
 
-  mixedDecisionSuite(previousDist, folder)
+  mixedDecisionSuite(version, previousDist, folder)
 
   test.each(Object.entries(CHAOS_STORES))('share events and named limits on %s', async (_, openStore) => {
     const store = await openStore()

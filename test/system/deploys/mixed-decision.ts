@@ -93,7 +93,10 @@ async function openBuild(dist: string, { url, namespace, effects, suspends, reac
 /** The builds divide an answer into messages differently. */
 const partsOf = (chat: { messages: UIMessage[] }): string => transcriptOf(chat).replaceAll(' / ', ' ')
 
-export function mixedDecisionSuite(previousDist: () => string, folder: string): void {
+export function mixedDecisionSuite(version: string, previousDist: () => string, folder: string): void {
+  /** Releases before 1.1.0 neither stream the answer to an approval nor keep its unfinished text. */
+  const hasPartialAnswer = !/^(0|1\.0)\./.test(version)
+
   async function openBuilds(options: Pick<Scene, 'suspends'> = {}) {
     const effects: string[] = []
     const scene = { ...options, url: `sqlite:${join(folder, `${randomUUID()}.db`)}`, effects, reach: vi.fn() }
@@ -173,12 +176,14 @@ export function mixedDecisionSuite(previousDist: () => string, folder: string): 
     const page = openPage(sdk, current.route, { onError })
     for (const text of ['Hi', 'When?']) await page.sendMessage({ text })
     const written = gate()
+    const timesAt = (point: Point) => reach.mock.calls.filter(([reached]) => reached === point).length
     reach.mockImplementation((point) => point === 'during the text' && written.passed)
     await current.approve()
     await expectTranscript(page, 'Hi / output-available / When? / Soon / output-available Do', 'streaming')
     await worker.stop({ deadline: 0 })
     await previous.work()
-    await expectTranscript(page, 'Hi / output-available / When? / Soon / ')
+    if (hasPartialAnswer) await eventually(() => timesAt('during the text') === 2, 'the second attempt')
+    else await expectTranscript(page, 'Hi / output-available / When? / Soon / ')
     written.open()
     await expectTranscript(page, 'Hi / output-available / When? / Soon / output-available Done')
     expect(onError).not.toHaveBeenCalled()
@@ -193,6 +198,9 @@ export function mixedDecisionSuite(previousDist: () => string, folder: string): 
     await current.approve()
     await eventually(() => page.status === 'error', 'the failure')
     await page.sendMessage({ text: 'When?' })
-    await expectTranscript(page, 'Hi / output-available output-available / When? / Soon')
+    await expectTranscript(
+      page,
+      `Hi / output-available output-available${hasPartialAnswer ? ' Do' : ''} / When? / Soon`,
+    )
   })
 }

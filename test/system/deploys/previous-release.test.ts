@@ -1,6 +1,12 @@
 /** The previous release and the current build work side by side on every store, and a rollback needs no restore. */
 import { describe } from 'vitest'
 import { PREVIOUS } from '../../released/releases.mjs'
+import { describeExpiringRecords } from './expiring-records.suite.ts'
 import { describeMixedBuilds } from './mixed-builds.suite.ts'
+import { describeQueueLimits } from './queue-limits.suite.ts'
 
-describe(`release ${PREVIOUS.version} and the current build`, () => describeMixedBuilds(PREVIOUS.version))
+describe(`release ${PREVIOUS.version} and the current build`, () => {
+  describeMixedBuilds(PREVIOUS.version)
+  describeQueueLimits(PREVIOUS.version)
+  describeExpiringRecords(PREVIOUS.version)
+})

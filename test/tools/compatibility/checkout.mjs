@@ -8,7 +8,7 @@ import { PORT, REDIS_RECOUNT } from './test-files.mjs'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 /** Tests that check the version or the entry points read `package.json`. The source is no contract, so it stays. */
-const FROM_CURRENT = ['package.json', PORT]
+const FROM_CURRENT = ['package.json', PORT, REDIS_RECOUNT]
 const DEPENDENCIES = ['node_modules', 'test/optional/node_modules']
 
 /** @param {string} commit @param {string} folder */
@@ -29,8 +29,6 @@ export function extractRelease(commit, folder) {
  */
 export function installCurrentBuild(folder) {
   for (const path of FROM_CURRENT) cpSync(join(ROOT, path), join(folder, path))
-  for (const path of ['test', 'test/support'].map((parent) => join(folder, parent, REDIS_RECOUNT)))
-    if (existsSync(path)) cpSync(join(ROOT, 'test/support', REDIS_RECOUNT), path)
   cpSync(process.env.HOLDFAST_DIST ?? join(ROOT, 'dist'), join(folder, 'dist'), { recursive: true })
   for (const path of DEPENDENCIES) if (existsSync(join(ROOT, path))) symlinkSync(join(ROOT, path), join(folder, path))
 }

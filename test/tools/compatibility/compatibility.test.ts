@@ -42,7 +42,8 @@ describe('the comparison of names', () => {
     'dist/src/cli/dispatch.js': `export const dispatch = (_, { stdout }) =>
       stdout.write(JSON.stringify({ commands: [{ name: 'work' }], flags: ['--queue'] }))`,
     'dist/src/dashboard/server/server.js': "export const createRoutes = () => ({ 'GET jobs/:id': null })",
-    'dist/src/observe/metric-list.js': "export const METRICS = { jobs_total: { type: 'counter', labels: ['queue'] } }",
+    'dist/src/observe/metrics/metric-list.js':
+      "export const METRICS = { jobs_total: { type: 'counter', labels: ['queue'] } }",
   }
 
   async function vanishedAfter(from: string, to: string): Promise<string[]> {
@@ -120,10 +121,7 @@ describe('the selection', () => {
   }
 
   const select = (release: Files, current: Files, storesInCi = ['memory', 'redis']) =>
-    selectTests(
-      { ...checkout(release, STORES), placeOf: (file) => file },
-      { ...checkout(current, storesInCi), storesOf: () => ['memory', 'redis'] },
-    )
+    selectTests(checkout(release, STORES), { ...checkout(current, storesInCi), storesOf: () => ['memory', 'redis'] })
   const changedIn = (tests: ReturnType<typeof select>) =>
     tests.filter(({ run }) => run === 'changed').map(({ file, store }) => `${basename(file)} ${store}`)
 
@@ -214,15 +212,12 @@ test.each([
   expect(checkReasons([{ file, title: 'adds', ...reason }], files)).toHaveLength(count)
 })
 
-test('the results are divided by suite, and omit the recorded tests of internals', () => {
+test('the results are divided by suite', () => {
   const resultOf = (file: string, titles: string[]) => ({
     ...{ file, project: 'p', name: 'n', errors: ['cannot close'] },
     tests: titles.map((title) => ({ name: `n: ${title}` })),
   })
-  const files = [
-    resultOf('a.test.ts', ['public', 'private']),
-    resultOf('suites.test.ts', ['b.suite > x', 'c.suite > y']),
-  ]
+  const files = [resultOf('a.test.ts', ['x']), resultOf('suites.test.ts', ['b.suite > x', 'c.suite > y'])]
   const suites = ['b.suite.ts', 'c.suite.ts'].map((file) => ({
     file,
     entry: 'suites.test.ts',
@@ -230,8 +225,8 @@ test('the results are divided by suite, and omit the recorded tests of internals
     store: 'p',
   }))
   const planned = [{ file: 'a.test.ts', entry: 'a.test.ts', project: 'p' }, ...suites]
-  expect(gatedResults(files, planned, { 'a.test.ts': ['private'] })).toMatchObject([
-    { file: 'a.test.ts', tests: [{ name: 'n: public' }], errors: ['cannot close'] },
+  expect(gatedResults(files, planned)).toMatchObject([
+    { file: 'a.test.ts', tests: [{ name: 'n: x' }], errors: ['cannot close'] },
     { file: 'b.suite.ts', tests: [{ name: 'n: b.suite > x' }], errors: ['cannot close'] },
     { file: 'c.suite.ts', tests: [{ name: 'n: c.suite > y' }], errors: [] },
   ])

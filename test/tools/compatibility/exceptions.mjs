@@ -12,21 +12,4 @@
  *
  * @type {readonly Exception[]}
  */
-export const EXCEPTIONS = [
-  ...[6, 7].flatMap((version) =>
-    [
-      ['stores the calls of an answer that precedes a question once (fails: true)', 'a second job'],
-      ['stores the calls of an answer that precedes a question once (fails: false)', 'a second job'],
-      ['answers with a context that cannot be stored', 'a second message'],
-    ].map(([title, place]) => ({
-      file: 'test/ai/server-approval.test.ts',
-      title: `AI SDK ${version} > ${title}`,
-      corrects: `The answer to an approved call is in ${place}, because the tool and the answer run separately.`,
-    })),
-  ),
-  {
-    file: 'test/conformance/hostile/code.suite.ts',
-    title: 'code.suite > hostile code > keeps working when the logger throws, and rejects an invalid logger',
-    corrects: '`console` is rejected as a logger.',
-  },
-]
+export const EXCEPTIONS = []

@@ -41,7 +41,7 @@ const usedBy = ({ files }, { file, entry, store }) => files.usedBy([file, store 
  * - `unchanged` if CI runs such a test.
  * - `all-stores` if the test is too slow for the default run, or is on another store.
  *
- * @param {Checkout & { placeOf: (file: string) => string }} release `placeOf` returns a path in the layout by boundary.
+ * @param {Checkout} release
  * @param {Checkout & { storesOf: (file: string) => readonly string[] }} current With the projects that CI runs.
  * @returns {(Test & { run: 'changed' | 'unchanged' | 'all-stores' })[]}
  */
@@ -49,9 +49,8 @@ export function selectTests(release, current) {
   const inCi = listTests(current).map((test) => ({ ...test, digest: current.files.digestOf(test.file) }))
 
   function runOf(test) {
-    const place = release.placeOf(test.file)
-    if (place.includes('/slow/') || (test.store && !DEFAULT_STORES.includes(test.store))) return 'all-stores'
-    const isDefault = DEFAULT_FOLDERS.test(place)
+    if (test.file.includes('/slow/') || (test.store && !DEFAULT_STORES.includes(test.store))) return 'all-stores'
+    const isDefault = DEFAULT_FOLDERS.test(test.file)
     const digest = release.files.digestOf(test.file)
     // A system test may have its assertions in suites, which count as a part of the file.
     const needed = usedBy(release, test).filter((file) => isDefault || file.endsWith('.suite.ts'))
@@ -62,10 +61,10 @@ export function selectTests(release, current) {
     })
     if (!isDefault) return copies.length === 0 ? 'changed' : 'all-stores'
     if (copies.some(({ store }) => store === test.store)) return 'unchanged'
-    return copies.length === 0 || current.storesOf(place).includes(test.store) ? 'changed' : 'all-stores'
+    return copies.length === 0 || current.storesOf(test.file).includes(test.store) ? 'changed' : 'all-stores'
   }
 
   return listTests(release)
-    .filter(({ file }) => isGated(release.placeOf(file)))
+    .filter(({ file }) => isGated(file))
     .map((test) => ({ ...test, run: runOf(test) }))
 }

@@ -1,13 +1,11 @@
 // Lists the names in a build that programs, scripts and dashboards depend on, and compares two such lists.
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { Module } from '../../../scripts/api-reference/declarations.mjs'
 import { publicNames } from '../../released/names.mjs'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
-/** The path in the current build, and in 1.0.0. */
-const METRIC_LISTS = ['dist/src/observe/metrics/metric-list.js', 'dist/src/observe/metric-list.js']
 
 const isPublic = ({ key, computed, accessibility }) =>
   key !== undefined && !computed && key.type !== 'PrivateIdentifier' && accessibility !== 'private'
@@ -81,7 +79,7 @@ export async function surfaceOf(folder) {
   const routes = Object.keys(createRoutes({})).map((route) => route.replaceAll(/:\w+/g, '*'))
   add('route', routes)
 
-  const { METRICS } = await load(METRIC_LISTS.find((path) => existsSync(join(folder, path))))
+  const { METRICS } = await load('dist/src/observe/metrics/metric-list.js')
   for (const [name, { type, labels }] of Object.entries(METRICS))
     add(type, [name, ...labels.map((label) => `${name}{${label}}`)])
   return [...new Set(lines)]

@@ -5,8 +5,8 @@ import { join, posix } from 'node:path'
 import { minifySync, parseSync, transformSync } from 'rolldown/utils'
 
 export const PORT = 'test/support/port.ts'
-/** Checks the layout of the Redis keys, so it must belong to the build that writes them. This is the end of its path. */
-export const REDIS_RECOUNT = 'redis/recount/recount.ts'
+/** Checks the layout of the Redis keys, so it must belong to the build that writes them. */
+export const REDIS_RECOUNT = 'test/support/redis/recount/recount.ts'
 /** Tests also run the code in the manual and the examples, and use the repository's scripts. */
 const INPUTS = ['test', 'docs', 'examples', 'scripts', 'bench']
 const SCRIPT = /\.[cm]?[jt]s$/
@@ -68,7 +68,7 @@ export class TestFiles {
   usedBy(files) {
     const used = new Set(files.filter((file) => this.#files.has(file)))
     for (const user of used)
-      for (const file of this.#read(user).names) if (file !== PORT && !file.endsWith(REDIS_RECOUNT)) used.add(file)
+      for (const file of this.#read(user).names) if (file !== PORT && file !== REDIS_RECOUNT) used.add(file)
     return [...used]
   }
 

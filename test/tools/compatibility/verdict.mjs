@@ -22,19 +22,17 @@ export const checkReasons = (exceptions, files) =>
   })
 
 /**
- * Returns one result for each planned test file and suite, without the release's tests of internals.
+ * Returns one result for each planned test file and suite.
  * @param {readonly object[]} files The results of the files that Vitest has run.
  * @param {readonly import('./selection.mjs').Test[]} planned
- * @param {Readonly<Record<string, readonly string[]>>} unitTests The titles of those tests, by file. Suites have none.
  */
-export const gatedResults = (files, planned, unitTests) =>
+export const gatedResults = (files, planned) =>
   files.flatMap((result) =>
     planned
       .filter(({ entry, project }) => entry === result.file && project === result.project)
       .map(({ file, store }, index) => {
-        const isGated = (title) =>
-          store ? title.startsWith(`${posix.basename(file, '.ts')} > `) : !unitTests[file]?.includes(title)
-        const tests = result.tests.filter(({ name }) => isGated(name.slice(`${result.name}: `.length)))
+        const prefix = `${result.name}: ${posix.basename(file, '.ts')} > `
+        const tests = result.tests.filter(({ name }) => !store || name.startsWith(prefix))
         return { ...result, file, tests, errors: index === 0 ? result.errors : [] }
       }),
   )

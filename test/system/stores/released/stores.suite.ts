@@ -9,6 +9,7 @@ import { describeFeatures } from './feature-store.suite.ts'
 import { type Fixture, useFixture } from './fixture.ts'
 import { describeJobs } from './job-store.suite.ts'
 import type { Route } from './move.ts'
+import { describeWaits } from './wait-store.suite.ts'
 import { describeWaiters } from './waiter-store.suite.ts'
 import { describeWorkflows } from './workflow-store.suite.ts'
 
@@ -21,6 +22,7 @@ const SCENES = [
   describeBlobs,
   describeEvents,
   describeWaiters,
+  describeWaits,
 ]
 
 export function describeStores(release: string, routes?: Readonly<Record<Fixture['name'], Route>>): void {

@@ -1,6 +1,6 @@
 /**
- * Release 1.0.0 and the current build must read each other's state of a limited or fair queue on every store. On
- * PostgreSQL, 1.0.0 applies the limits in TypeScript and the current build in server functions, so both must also take
+ * A release from 1.0.0 on and the current build must read each other's state of a limited or fair queue on every store.
+ * On PostgreSQL, 1.0.0 applies the limits in TypeScript and later builds in server functions, so both must also take
  * the same lock. The tests send claims directly, because either of two workers could get every job.
  */
 import { join } from 'node:path'
@@ -14,7 +14,6 @@ import { silent } from '../../support/silent.ts'
 import { CHAOS_STORES } from '../chaos/stores.ts'
 import { CURRENT_DIST, useRelease } from '../stores/released/use-release.ts'
 
-const previousDist = useRelease('1.0.0')
 /** No token is refilled during a test. */
 const per = '30d'
 
@@ -37,14 +36,20 @@ type Release = Awaited<ReturnType<typeof open>>
 const numbered = (key: string, length: number): string[] => Array.from({ length }, (_, index) => `${key}${index}`)
 const inputsOf = (jobs: readonly ClaimedJob[]): string[] => jobs.map(({ payload }) => JSON.parse(payload))
 
-describe.each(Object.entries(CHAOS_STORES))('%s', (_, openStore) => {
+export function describeQueueLimits(version: string): void {
+  const previousDist = useRelease(version)
+  for (const [name, openStore] of Object.entries(CHAOS_STORES))
+    describe(`queue limits on ${name}`, () => declareTests(previousDist, openStore))
+}
+
+function declareTests(previousDist: () => string, openStore: (typeof CHAOS_STORES)[string]): void {
   let store: Awaited<ReturnType<typeof openStore>>
   let current: Release
   let previous: Release
 
   beforeAll(async () => {
     store = await openStore()
-    // The current build creates the store, so 1.0.0 finds only the functions that this build installs.
+    // The current build creates the store, so the release finds only the functions that this build installs.
     current = await open(CURRENT_DIST, store.url)
     previous = await open(previousDist(), store.url)
   }, 120_000)
@@ -54,7 +59,7 @@ describe.each(Object.entries(CHAOS_STORES))('%s', (_, openStore) => {
     await store?.stop()
   })
 
-  /** 1.0.0 enqueues the inputs a0 to a9 with the key `a`. The current build then does the same for `b`. */
+  /** The release enqueues the inputs a0 to a9 with the key `a`. The current build then does the same for `b`. */
   async function enqueueBacklog(queue: string): Promise<void> {
     for (const [key, { build, hf }] of Object.entries({ a: previous, b: current })) {
       const job = build.defineJob<string>('task', { queue, concurrencyKey: () => key })
@@ -111,7 +116,7 @@ describe.each(Object.entries(CHAOS_STORES))('%s', (_, openStore) => {
     }
   })
 
-  test('workers of 1.0.0 with different handlers share a queue, also with a current worker', async () => {
+  test('workers of the release with different handlers share a queue, also with a current worker', async () => {
     const queue = 'shared'
     const services = Object.entries({ mail: previous, report: current, invoice: previous })
     // Each worker finds its jobs behind those of the services that have not started yet.
@@ -125,4 +130,4 @@ describe.each(Object.entries(CHAOS_STORES))('%s', (_, openStore) => {
     }
     await expectEventually(() => current.hf.stats(queue)).toMatchObject({ counts: { completed: 9 } })
   })
-})
+}
