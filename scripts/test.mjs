@@ -2,7 +2,7 @@
 // Vitest counts as one test, so a broken build shows up in that count. test/projects.ts defines the sets.
 //
 //   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
-//   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds
+//   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds and one store per chaos file
 //   --all      with --stores: every set, so every suite on every store, with a tenth of the seeds
 //   --release  every set with all seeds, the planted bugs, and the previous release's tests on every store
 //   --part=X   with --release: one of RELEASE_PARTS
@@ -52,7 +52,7 @@ const ofAllParts = (field) => Object.values(RELEASE_PARTS).flatMap((part) => par
 /** The stages run in order, and the sets of one stage run at the same time. */
 const MODES = {
   '--core': { stages: [['core']], seedPercent: 10, hasChecks: true },
-  '--stores': { stages: STORE_STAGES, seedPercent: 10 },
+  '--stores': { stages: STORE_STAGES, seedPercent: 10, chaosStores: 'fixed' },
   '--all': { stages: ofAllParts('stages'), seedPercent: 10 },
   '--release': { stages: ofAllParts('stages'), scripts: ofAllParts('scripts'), hasChecks: true },
   '--explore': { isExploring: true },
@@ -161,7 +161,8 @@ function selectTests() {
 }
 
 async function runSet(set, isAlone) {
-  const env = { HOLDFAST_TEST_SET: set, HOLDFAST_SEED_PERCENT: String(mode.seedPercent ?? 100) }
+  const { seedPercent = 100, chaosStores = 'all' } = mode
+  const env = { HOLDFAST_TEST_SET: set, HOLDFAST_SEED_PERCENT: String(seedPercent), HOLDFAST_CHAOS_STORES: chaosStores }
   // Linux can divide the CPU equally between sessions, and each server has its own. Two sets in one session would starve.
   const sharing = isAlone ? { stdio: 'inherit' } : { stdio: ['ignore', 'pipe', 'pipe'], detached: IS_LINUX }
   const options = { cwd: root, env, ...sharing }

@@ -8,6 +8,7 @@ import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { FAILED_SEEDS } from '../failed-seeds.ts'
 import { CI_SETS, isIn, projectsOf, runsSuites, SETS, STORES, type StoreName, storesOf } from '../projects.ts'
+import { FIXED_STORES } from '../system/chaos/fixed-stores.ts'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const VITEST = join(ROOT, 'node_modules/vitest/vitest.mjs')
@@ -26,10 +27,10 @@ interface Listed {
   readonly name: string
 }
 
-async function list(...args: string[]): Promise<readonly Listed[]> {
+async function list(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<readonly Listed[]> {
   const { stdout } = await promisify(execFile)(process.execPath, [VITEST, 'list', ...args, '--json'], {
     cwd: ROOT,
-    env: { ...process.env, HOLDFAST_TEST_SET: 'all' },
+    env: { ...process.env, HOLDFAST_TEST_SET: 'all', ...env },
     maxBuffer: 2 ** 28,
   })
   return (JSON.parse(stdout) as Listed[]).map((each) => ({ ...each, file: normalizePath(relative(ROOT, each.file)) }))
@@ -59,13 +60,47 @@ it.each([
   expect(running.map(({ name }) => name).sort()).toEqual(stores.toSorted())
 })
 
+describe('chaos files', () => {
+  const pathOf = (name: string): string => `test/system/chaos/${name}`
+  const names = Object.keys(FIXED_STORES)
+  const STORE_NAME = /\b(memory|sqlite|postgres|redis|cluster)\b/
+
+  /** For each file, the stores that the titles of its tests name. */
+  async function storesByFile(HOLDFAST_CHAOS_STORES?: string): Promise<Record<string, string[]>> {
+    const args = ['--maxWorkers=1', '--no-isolate', '--project=isolated', ...names.map(pathOf)]
+    const tests = await list(args, { HOLDFAST_CHAOS_STORES })
+    const storesIn = (name: string) =>
+      tests.flatMap((test) => (test.file === pathOf(name) && test.name.match(STORE_NAME)?.[0]) || [])
+    return Object.fromEntries(names.map((name) => [name, [...new Set(storesIn(name))].sort()]))
+  }
+
+  it('each runs on its fixed store in CI', async () => {
+    expect(await storesByFile('fixed')).toEqual(Object.fromEntries(names.map((name) => [name, [FIXED_STORES[name]]])))
+  })
+
+  it('each runs on every store by default', async () => {
+    const shared = ['postgres', 'redis', 'sqlite']
+    expect(await storesByFile()).toEqual({
+      ...Object.fromEntries(names.map((name) => [name, shared])),
+      'entities.test.ts': ['cluster', ...shared],
+      'recovery.test.ts': ['cluster', 'memory', ...shared],
+      'sub-jobs.test.ts': ['cluster', ...shared],
+    })
+  })
+
+  it('only `npm run test:stores` asks for the fixed stores', () => {
+    const lines = readFileSync(join(ROOT, 'scripts/test.mjs'), 'utf8').split('\n')
+    expect(lines.filter((line) => line.includes("'fixed'"))).toEqual([expect.stringMatching(/^ {2}'--stores': /)])
+  })
+})
+
 describe('conformance suites', () => {
   /** For each store, its tests as `folder/name.suite > title`. */
   const testsOn = new Map<string, readonly string[]>()
   const suiteOf = (test: string): string => test.split(' > ')[0] ?? ''
 
   beforeAll(async () => {
-    const tests = await list('--maxWorkers=1', ...STORES.map((store) => `--project=${store}`))
+    const tests = await list(['--maxWorkers=1', ...STORES.map((store) => `--project=${store}`)])
     for (const store of STORES) {
       const own = tests.filter(({ projectName }) => projectName === store)
       testsOn.set(

@@ -17,6 +17,7 @@ import { ServerFolder } from '../../support/servers/server-process.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../../support/wait.ts'
 import { Member } from './crew.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { checkLedger } from './ledgers/debounce-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
 
@@ -30,7 +31,7 @@ const WORKER = { lease: 1_000, reap: 200, poll: 100, concurrency: 16 }
 /** Average interval between kills. */
 const PACE_MS = 300
 
-it.each(Object.entries(CHAOS_STORES))(
+it.each(storesToRun(CHAOS_STORES))(
   `%s: the last of ${enqueues} debounced inputs runs for each of ${keys} keys while workers are killed`,
   async (_store, make) => {
     console.log(`seed ${seed}`)

@@ -15,6 +15,7 @@ import { seed } from '../../support/seeds.ts'
 import { silent } from '../../support/silent.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { TEST_TIMEOUT_MS } from '../../support/wait.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { CHAOS_STORES, clusterStore, type InspectedStore } from './stores.ts'
 
 // Guarantees: Y1, Y4, Y5.
@@ -122,7 +123,7 @@ const untilNoJobData = (hf: Holdfast, store: InspectedStore): Promise<true> =>
 
 const STORES = { ...CHAOS_STORES, cluster: () => clusterStore({ appendOnly: true, appendFsync: 'always' }) }
 
-describe.each(Object.entries(STORES))('entities on %s', { timeout: timeoutMs }, (name, startStore) => {
+describe.each(storesToRun(STORES))('entities on %s', { timeout: timeoutMs }, (name, startStore) => {
   let store: InspectedStore
   beforeAll(async () => {
     store = await startStore()

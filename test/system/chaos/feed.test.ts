@@ -9,6 +9,7 @@ import { connect, defineJob, handle, PermanentError } from 'holdfast'
 import { expect, it } from 'vitest'
 import { retryUntil } from '../../support/event.ts'
 import { TEST_TIMEOUT_MS } from '../../support/wait.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { CHAOS_STORES } from './stores.ts'
 
 const ROUNDS = 20
@@ -52,7 +53,7 @@ async function play(url: string): Promise<void> {
   expect(heard.sort()).toEqual(expected.sort())
 }
 
-for (const [store, make] of Object.entries(CHAOS_STORES))
+for (const [store, make] of storesToRun(CHAOS_STORES))
   it(
     `${store}: a feed consumer that reconnects receives the outcome of all ${EACH * ROUNDS} jobs`,
     async () => {

@@ -16,6 +16,7 @@ import { ServerFolder } from '../../support/servers/server-process.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../../support/wait.ts'
 import { Member, type Place, trouble, workerMember } from './crew.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { type Plan, planFamilies, planLate, QUEUES } from './graph-plan.ts'
 import { everyJob, nextNumber, readLedger } from './ledgers/ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
@@ -36,7 +37,7 @@ const FAULT_EVERY_MS = { least: 1_000, most: 4_000 }
 const FAMILY_EVERY_MS = 400
 const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 8, workMs: 4 }
 
-it.each(Object.entries(CHAOS_STORES))(
+it.each(storesToRun(CHAOS_STORES))(
   `%s: ${JOBS} dependent jobs reach their expected states under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
     const chaosStore = await make()

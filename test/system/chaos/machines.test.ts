@@ -6,13 +6,14 @@ import { Child } from '../../support/child.ts'
 import { within } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { RECOVERY_MS } from '../../support/wait.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { CHAOS_STORES } from './stores.ts'
 
 const ORDER_MODULE = new URL('../../support/handlers/machines/crashing-order.mjs', import.meta.url)
 const order: MachineDefinition = (await import(ORDER_MODULE.href)).order
 
 // Guarantees: Y7
-it.concurrent.for(Object.entries(CHAOS_STORES))(
+it.concurrent.for(storesToRun(CHAOS_STORES))(
   'an order on %s survives SIGKILL during a promise, during after and inside a child machine',
   async ([, startStore], { expect, onTestFinished }) => {
     const store = await startStore()

@@ -18,6 +18,7 @@ import { createShop } from '../../support/shop.mjs'
 import { silent } from '../../support/silent.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { UNDER_FAULTS } from '../../support/wait.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { CHAOS_STORES, clusterStore } from './stores.ts'
 
 const ORDERS = process.env.HOLDFAST_CHAOS_FULL === '1' ? 200 : 80
@@ -103,7 +104,7 @@ async function abortReplay(hf: holdfast.Holdfast): Promise<void> {
   await hf.setPolicy('default', { enqueueRate: null })
 }
 
-it.each(Object.entries({ memory, ...CHAOS_STORES, cluster: clusterStore }))(
+it.each(storesToRun({ memory, ...CHAOS_STORES, cluster: clusterStore }))(
   '%s: a bulk resume charges and ships each order once, and loses no payment',
   (_store, make) =>
     drill(make, async (hf, hooked) => {

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'
 import { silent } from '../../support/silent.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { CHAOS_STORES, type InspectedStore } from './stores.ts'
 
 const LIMIT = 2 ** 20
@@ -20,7 +21,7 @@ async function limitValues({ url, servers: [server] }: InspectedStore): Promise<
   return new Database(url.slice('sqlite:'.length)).exec(trigger).close()
 }
 
-test.each(Object.entries(CHAOS_STORES))('an output that %s refuses fails its job', async (_, open) => {
+test.each(storesToRun(CHAOS_STORES))('an output that %s refuses fails its job', async (_, open) => {
   const store = await open()
   const hf = await connect(store.url, { logger: silent })
   onTestFinished(() => hf.close().then(() => store.stop()))

@@ -13,6 +13,7 @@ import { seed } from '../../support/seeds.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { TEST_TIMEOUT_MS } from '../../support/wait.ts'
 import { Member } from './crew.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { everyJob } from './ledgers/ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -22,7 +23,7 @@ const NAMESPACE = 'schedules'
 /** Average interval between kills. */
 const PACE_MS = 1_200
 
-it.each(Object.entries(CHAOS_STORES))(
+it.each(storesToRun(CHAOS_STORES))(
   `%s: each tick creates one job while processes are killed for ${SECONDS} s`,
   async (_store, make) => {
     const chaosStore = await make()

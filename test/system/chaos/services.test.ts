@@ -4,6 +4,7 @@ import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../support/servers/proxy.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { freshPath } from '../../support/sqlite/support.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { type SharedStore, servicesSuite } from './services.suite.ts'
 
 /** Puts a server behind a proxy that can cut it off. */
@@ -56,4 +57,4 @@ const PLACES: Readonly<Record<string, () => Promise<SharedStore>>> = {
   },
 }
 
-for (const [store, make] of Object.entries(PLACES)) servicesSuite(store, make)
+for (const [store, make] of storesToRun(PLACES)) servicesSuite(store, make)

@@ -18,6 +18,7 @@ import { ServerFolder } from '../../support/servers/server-process.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../../support/wait.ts'
 import { Member, trouble } from './crew.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { StepLedger } from './ledgers/step-ledger.ts'
 import { CHAOS_STORES } from './stores.ts'
 
@@ -42,7 +43,7 @@ const WORKER = { lease: LEASE_MS, reap: 200, poll: 100, concurrency: 32 }
 const task = defineJob<{ steps: number; workMs: number; sleepMs: number; awaits: boolean }>('task')
 const awaitsSignal = (number: number): boolean => number % 5 === 1
 
-it.each(Object.entries(CHAOS_STORES))(
+it.each(storesToRun(CHAOS_STORES))(
   `%s: ${JOBS} jobs neither repeat a checkpointed step nor skip a step under SIGKILL and SIGSTOP past the lease`,
   async (_store, make) => {
     const chaosStore = await make()

@@ -15,6 +15,7 @@ import { ServerFolder } from '../../support/servers/server-process.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { TEST_TIMEOUT_MS, UNDER_FAULTS } from '../../support/wait.ts'
 import { Member, type Place, trouble } from './crew.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { judge, type Numbered, nextEvent, readLog } from './ledgers/stream-ledger.ts'
 import type { ChaosStore } from './processes.suite.ts'
 import { CHAOS_STORES } from './stores.ts'
@@ -34,7 +35,7 @@ const CUSTOMERS = 101
 const FAULTS = IS_LONG ? 40 : Math.ceil(EVENTS / 1_000)
 const PRODUCTION = IS_LONG ? { batch: 200, everyMs: 100 } : { batch: 20, everyMs: 40 }
 
-for (const [store, make] of Object.entries(CHAOS_STORES)) {
+for (const [store, make] of storesToRun(CHAOS_STORES)) {
   const title = `${store}: ${EVENTS} events reach every group in order under SIGKILL and SIGSTOP past the lease`
   it(title, () => staged(make), TEST_TIMEOUT_MS + 10 * EVENTS)
 }

@@ -15,6 +15,7 @@ import { seed } from '../../support/seeds.ts'
 import { ServerFolder } from '../../support/servers/server-process.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { type See, TEST_TIMEOUT_MS, UNDER_FAULTS } from '../../support/wait.ts'
+import { storesToRun } from './fixed-stores.ts'
 import { checkLedger } from './ledgers/sub-job-ledger.ts'
 import { CHAOS_STORES, clusterStore } from './stores.ts'
 
@@ -39,7 +40,7 @@ interface KillPlan {
   readonly fatalCall?: { readonly type: string; readonly number: number; readonly isAfterReply: boolean }
 }
 
-it.each(Object.entries({ ...CHAOS_STORES, cluster: clusterStore }))(
+it.each(storesToRun({ ...CHAOS_STORES, cluster: clusterStore }))(
   `%s: ${callers} callers create each of their ${count} sub-jobs once while workers are killed`,
   async (_store, make) => {
     console.log(`seed ${seed}`)

@@ -112,8 +112,10 @@ describe('the selection', () => {
   const replaced = (files: Files, from: string, to: string): Files =>
     JSON.parse(JSON.stringify(files).replaceAll(from, to))
 
-  function checkout(files: Files, stores: readonly string[]) {
-    const include = Object.keys(files).filter((file) => file.endsWith('.test.ts'))
+  function checkout(files: Files, stores: readonly string[], hasSlow = true) {
+    const include = Object.keys(files).filter(
+      (file) => file.endsWith('.test.ts') && (hasSlow || !file.includes('/slow/')),
+    )
     const projects = include.some((file) => file.endsWith('/suites.test.ts'))
       ? stores.map((name) => ({ name, include, env: { HOLDFAST_TEST_STORE: name } }))
       : [{ name: 'general', include, env: {} }]
@@ -121,7 +123,10 @@ describe('the selection', () => {
   }
 
   const select = (release: Files, current: Files, storesInCi = ['memory', 'redis']) =>
-    selectTests(checkout(release, STORES), { ...checkout(current, storesInCi), storesOf: () => ['memory', 'redis'] })
+    selectTests(checkout(release, STORES), {
+      ...checkout(current, storesInCi, false),
+      storesOf: () => ['memory', 'redis'],
+    })
   const changedIn = (tests: ReturnType<typeof select>) =>
     tests.filter(({ run }) => run === 'changed').map(({ file, store }) => `${basename(file)} ${store}`)
 
@@ -170,6 +175,23 @@ describe('the selection', () => {
       'test/support/wait.ts': 'wait(2)',
     }
     expect(select(release, replaced(release, from, '3'))).toMatchObject([{ run }])
+  })
+
+  test.each([
+    ['1', 'all-stores'],
+    ['2', 'changed'],
+  ])('compares a chaos file that now has a fixed store, and the assertion %s', (assertion, run) => {
+    const file = 'test/system/chaos/a.test.ts'
+    const current = `import { storesToRun } from './fixed-stores.ts'\ntest.each(storesToRun(STORES))(${assertion})`
+    expect(select({ [file]: 'test.each(Object.entries(STORES))(1)' }, { [file]: current })).toMatchObject([{ run }])
+  })
+
+  test.each([
+    ['without an edit', 'test(1)', 'all-stores'],
+    ['with an edit', 'test(2)', 'changed'],
+  ])('compares a file that has moved to a slow folder %s', (_, code, run) => {
+    const release = { 'test/system/package/a.test.ts': 'test(1)' }
+    expect(select(release, { 'test/system/slow/a.test.ts': code })).toMatchObject([{ run }])
   })
 
   test('runs only the changed suite of a folder, and also on PostgreSQL', () => {

@@ -4,6 +4,8 @@ import { posix } from 'node:path'
 /** The deploys are left out, because they build even older releases. */
 export const isGated = (file) => /^test\/(api|contract|system)\/(?!deploys\/)/.test(file)
 
+const isSlow = (file) => file.includes('/slow/')
+
 const SETUP_FILE = 'test/support/shared-process.ts'
 const DEFAULT_STORES = ['memory', 'redis', 'postgres']
 /** The other system tests take as long as the rest of CI, so a change to a shared helper must not start them all. */
@@ -39,7 +41,8 @@ const usedBy = ({ files }, { file, entry, store }) => files.usedBy([file, store 
  *
  * - `changed` if no test of CI has the same content, the same helpers and the same store.
  * - `unchanged` if CI runs such a test.
- * - `all-stores` if the test is too slow for the default run, or is on another store.
+ * - `all-stores` if the test is too slow for the default run, or is on another store. A file is also too slow if it has
+ *   moved to a `slow/` folder without an edit.
  *
  * @param {Checkout} release
  * @param {Checkout & { storesOf: (file: string) => readonly string[] }} current With the projects that CI runs.
@@ -47,15 +50,16 @@ const usedBy = ({ files }, { file, entry, store }) => files.usedBy([file, store 
  */
 export function selectTests(release, current) {
   const inCi = listTests(current).map((test) => ({ ...test, digest: current.files.digestOf(test.file) }))
+  const slowFiles = current.files.all.filter((file) => isSlow(file) && file.endsWith('.test.ts'))
 
   function runOf(test) {
-    if (test.file.includes('/slow/') || (test.store && !DEFAULT_STORES.includes(test.store))) return 'all-stores'
-    const isDefault = DEFAULT_FOLDERS.test(test.file)
+    if (isSlow(test.file) || (test.store && !DEFAULT_STORES.includes(test.store))) return 'all-stores'
     const digest = release.files.digestOf(test.file)
+    const movedToSlow = slowFiles.filter((file) => current.files.digestOf(file) === digest).map((file) => ({ file }))
+    const isDefault = DEFAULT_FOLDERS.test(test.file) && movedToSlow.length === 0
     // A system test may have its assertions in suites, which count as a part of the file.
     const needed = usedBy(release, test).filter((file) => isDefault || file.endsWith('.suite.ts'))
-    const copies = inCi.filter((copy) => {
-      if (copy.digest !== digest) return false
+    const copies = [...inCi.filter((copy) => copy.digest === digest), ...movedToSlow].filter((copy) => {
       const found = new Set(usedBy(current, copy).map((file) => current.files.digestOf(file)))
       return needed.every((file) => found.has(release.files.digestOf(file)))
     })

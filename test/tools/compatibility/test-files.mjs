@@ -15,6 +15,9 @@ const PATH = /(?<=['"`])#?[\w./-]+(?=['"`]|\$\{)/g
 /** Paths in the build and the dependencies, which a fresh checkout lacks. */
 const GENERATED = /^(#?dist|node_modules)(\/|$)|^src\/.*\.js$/
 const INTERNAL = /^#dist\/|\.\.\/(dist|src|workers)\/|\/port\.ts$/
+/** The chaos files of 1.1.0 list their stores with `Object.entries`. Remove this rule once 1.2.0 is the previous release. */
+const withAllStores = (code) =>
+  code.replace(/import\{storesToRun\}from"[^"]+";/, '').replaceAll('storesToRun(', 'Object.entries(')
 const OWN_MODULE = /^(\.|#dist\/|holdfast(\/|$))/
 
 function listFiles(root, folder) {
@@ -88,7 +91,7 @@ export class TestFiles {
   #parse(file, text) {
     const compiled = transformSync(file, text, { tsconfig: false })
     if (compiled.errors.length > 0) throw new Error(`Could not parse ${file}: ${compiled.errors[0].message}`)
-    const { code } = minifySync('script.js', compiled.code, { compress: false, mangle: false })
+    const code = withAllStores(minifySync('script.js', compiled.code, { compress: false, mangle: false }).code)
     const names = (code.match(PATH) ?? []).flatMap((path) => this.#resolve(file, path))
     const { staticImports } = parseSync('script.js', code).module
     const bindings = []

@@ -1,6 +1,6 @@
 /**
  * Installs `examples/nest` from the packed tarball in a temporary folder, then builds, tests and runs it. The test
- * installs Nest's CLI and Jest from the registry, so it runs in `npm run test:stores` and not in `npm test`.
+ * installs Nest's CLI and Jest from the registry, which takes too long for CI.
  */
 import { execFile } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
