@@ -21,7 +21,15 @@ const schema = process.env.SHOP_SCHEMA ?? `shop_${randomBytes(4).toString('hex')
 const url = new URL(connectionString)
 url.searchParams.set('schema', schema)
 const hf = await connect(url.href)
-const pool = new pg.Pool({ connectionString })
+const pool = new pg.Pool({
+  connectionString,
+  connectionTimeoutMillis: 5000,
+  keepAlive: true,
+  keepAliveInitialDelayMillis: 10_000,
+})
+// Without these two listeners, a lost connection ends the process.
+pool.on('error', (error) => console.error(`an idle connection was lost: ${error.message}`))
+pool.on('connect', (client) => client.on('error', () => {})) // its queries reject with the error
 const orders = hf.stream('orders', { partitions: 4 })
 
 async function place(client, id) {

@@ -4,8 +4,15 @@ import pg from 'pg'
 import { confirmation, OutOfStock } from './shop.mjs'
 
 export async function openShop(connectionString, hf) {
-  const pool = new pg.Pool({ connectionString })
+  const pool = new pg.Pool({
+    connectionString,
+    connectionTimeoutMillis: 5000,
+    keepAlive: true,
+    keepAliveInitialDelayMillis: 10_000,
+  })
+  // Without these two listeners, a lost connection ends the process.
   pool.on('error', (error) => console.error(`an idle connection was lost: ${error.message}`))
+  pool.on('connect', (client) => client.on('error', () => {})) // its queries reject with the error
   await pool.query(`
     CREATE TABLE IF NOT EXISTS stock (item text PRIMARY KEY, count integer NOT NULL CHECK (count >= 0));
     CREATE TABLE IF NOT EXISTS orders (

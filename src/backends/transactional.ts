@@ -79,6 +79,8 @@ export interface RecordWrite {
   readonly values: Readonly<Record<string, TransactionValue>>
   /** Set if the checkpoint's value must be encoded with the client's codec. */
   readonly needsCodec?: true
+  /** Statements to run before the step's function, so that the server ends the transaction if this host vanishes. */
+  readonly keepAlive?: readonly string[]
 }
 
 /** The part of a backend that writes through a caller's transaction. It does not use the backend's own connections. */
@@ -106,7 +108,8 @@ export interface TransactionalEnqueue {
     positions: readonly TransactionalPublished[],
     onEnd: ((listener: () => void) => void) | null,
   ): void
-  recordWrite(lease: LeaseRef): RecordWrite
+  /** `leaseMs` is the duration of the job's lease. */
+  recordWrite(lease: LeaseRef, leaseMs: number): RecordWrite
   /** Converts an error from the caller's library to a HoldfastError. */
   toError(cause: unknown): HoldfastError
 }

@@ -426,6 +426,12 @@ export const WARNINGS = {
     advice: '[Declare the pooler](../operations/postgres.md#connection-poolers)',
     repeat: oncePer('client and cause', { by: 'message' }),
   },
+  POOL_MAY_HANG: {
+    action: 'configure',
+    meaning: 'Your `pg` pool has no keep-alive or no connect timeout, so it can hang for minutes after a failover',
+    advice: '[Add the missing options](../operations/postgres.md#using-your-own-pool)',
+    repeat: oncePer('pool'),
+  },
   PROGRAMS_UNWATCHED: {
     action: 'fixStore',
     meaning:

@@ -32,6 +32,8 @@ export interface AsynchronousTransaction {
   readonly canOutliveTransaction?: boolean
   /** Set if the library accepts a statement while another is pending, and runs them in order. */
   readonly isPipelined?: boolean
+  /** Set if `execute` accepts several statements in one text, provided that it has no parameters. */
+  readonly acceptsScripts?: boolean
   /** Calls `listener` once after commit or rollback. Absent if the library does not report that. */
   readonly onEnd?: (listener: () => void) => void
 }

@@ -19,6 +19,7 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
   return {
     dialect,
     isSynchronous: false,
+    acceptsScripts: memberOf(memberOf(value, 'client'), 'driverName') === 'pg',
     requireOpen: () => {
       if (isCompleted() === true) throw refuse('the transaction has already ended')
     },

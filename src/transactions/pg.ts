@@ -22,6 +22,8 @@ export function adaptPg(value: unknown): CallerTransaction | null {
   return {
     dialect: 'postgres',
     isSynchronous: false,
+    // The native client, which has no `connection`, prepares every statement that comes with a list of values.
+    acceptsScripts: memberOf(value, 'connection') !== undefined,
     requireOpen: () => {
       if (statusOf(value) === 'E') throw refuse(HAS_FAILED)
     },

@@ -15,6 +15,7 @@ export function adaptPostgresJs(value: unknown): CallerTransaction | null {
     isSynchronous: false,
     canOutliveTransaction: true,
     isPipelined: true,
+    acceptsScripts: true,
     requireOpen: () => {},
     probe: () => probe(async (text) => unsafe(text)),
     execute: async (text, values) => rowsOf(await unsafe(text, values)),

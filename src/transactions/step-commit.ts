@@ -79,16 +79,21 @@ export async function commitStep(parts: CommitParts): Promise<void> {
     throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${advice}`))
   }
   const codec = order.write.needsCodec ? requireCodec(parts) : null
-  for (let tries = 1; ; tries += 1) {
-    const commit = new StepCommit(parts, codec)
+  let { keepAlive = [] } = order.write
+  for (let tries = 1; ; ) {
+    const commit = new StepCommit(parts, codec, keepAlive)
     try {
       await open((transaction) => commit.work(transaction) as never)
-      return
+      if (!commit.isKeepAliveRefused) return
     } catch (error) {
-      if (tries >= TRIES_MAX || !CONFLICT_CODES.has(driverErrorOf(error).code)) throw error
+      const isRetried = tries < TRIES_MAX && CONFLICT_CODES.has(driverErrorOf(error).code)
+      if (!isRetried && !commit.isKeepAliveRefused) throw error
     } finally {
       commit.hasEnded = true
     }
+    // A savepoint could not contain the refusal, because `postgres` fails a transaction in which any statement failed.
+    if (commit.isKeepAliveRefused) keepAlive = []
+    else tries += 1
   }
 }
 
@@ -102,12 +107,16 @@ function requireCodec({ codec, order }: CommitParts): Codec {
 class StepCommit {
   /** Once this is true, any further write would be outside the transaction. */
   hasEnded = false
+  /** If true, the step's function has not been called, and needs a new transaction. */
+  isKeepAliveRefused = false
   readonly #parts: CommitParts
   readonly #codec: Codec | null
+  readonly #keepAlive: readonly string[]
   readonly #startedAt: number
 
-  constructor(parts: CommitParts, codec: Codec | null) {
+  constructor(parts: CommitParts, codec: Codec | null, keepAlive: readonly string[]) {
     this.#codec = codec
+    this.#keepAlive = keepAlive
     this.#parts = parts
     this.#startedAt = parts.clock.monotonic()
   }
@@ -145,6 +154,7 @@ class StepCommit {
   async #runAsync(caller: AsynchronousTransaction, call: () => unknown): Promise<void> {
     const { order, askNumber } = this.#parts
     await caller.probe()
+    if (this.#keepAlive.length > 0) await this.#setKeepAlive(caller)
     const plain = this.#encode(await call())
     const uploading = this.#parts.upload?.(plain)
     const value = uploading == null ? this.#wrap(plain) : await uploading
@@ -152,6 +162,17 @@ class StepCommit {
     await caller.probe()
     this.#requireOpen(caller)
     await awaitSteps(this.#write(order.number ?? (await askNumber()), value), caller.execute)
+  }
+
+  async #setKeepAlive(caller: AsynchronousTransaction): Promise<void> {
+    try {
+      for (const text of caller.acceptsScripts ? [this.#keepAlive.join('; ')] : this.#keepAlive)
+        await caller.execute(text, [])
+    } catch (error) {
+      this.isKeepAliveRefused = true
+      throw error
+    }
+    this.#requireOpen(caller)
   }
 
   #requireOpen(caller: SynchronousTransaction | AsynchronousTransaction): void {

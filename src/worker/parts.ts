@@ -16,7 +16,7 @@ import { Reaper, type ReaperOptions } from '../actors/maintenance/reaper.ts'
 import { TypeRetention } from '../actors/maintenance/type-retention.ts'
 import { PoolActor, type PoolOptions } from '../actors/pool/pool-actor.ts'
 import { decodeValue } from '../backends/codec.ts'
-import type { Heartbeat } from '../backends/protocol/index.ts'
+import type { ClaimedJob, Heartbeat } from '../backends/protocol/index.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import { warnOncePerWorker } from '../core/warnings.ts'
 import type { ThreadHandler } from '../definitions/handler.ts'
@@ -44,7 +44,9 @@ export function newEnvironment(
   const { id: workerId, handlers, killGraceMs, retry: defaultRetry, queueRetry, context, keepLogs } = settings
   const { pool, devices, lostSlots, onOutlived, events, status, lingerMs } = links
   const recall = (queue: string, key: string | undefined): void => recallJobs(engine, queue, 'paused', key)
-  const steps = new CheckpointReader({ backend, timers, clock, meter, spans, isStopping: () => status().isStopping })
+  const isStopping = (): boolean => status().isStopping
+  const leaseMsOf = (job: ClaimedJob): number => handlers.get(job)?.contract.leaseMs ?? settings.leaseMs
+  const steps = new CheckpointReader({ backend, timers, clock, meter, spans, isStopping, leaseMsOf })
   const warnOnce = warnOncePerWorker({ clock, logger, warn })
   return {
     ...{ backend, clock, timers, random, logger, warn, warnOnce, inContext, payloadBytesMax, retention, inspect },

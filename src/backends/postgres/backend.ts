@@ -35,6 +35,7 @@ import { unlessLocked } from '../sql/skip-locked.ts'
 import { openDatabase, openedInTime, wiringOf } from './connection/connect.ts'
 import type { OnRequest, PostgresDatabase } from './connection/database.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
+import { checkPool } from './connection/pool-check.ts'
 import { durabilityOf } from './connection/server-facts.ts'
 import { ackAndClaim } from './jobs/claim/ack-and-claim.ts'
 import { fence } from './jobs/claim/claim.ts'
@@ -176,6 +177,7 @@ export class PostgresBackend implements Backend {
       const server = location.kind === 'url' ? serverOf(location.target) : 'the server of the pool'
       const { clock, timers, warn } = wiringOf(options)
       const maintenance = new Maintenance({ db, schema: location.schema, clock, timers, warn })
+      if (location.kind === 'pool') checkPool(location.pool, db.facts.server, warn)
       if (location.isMigrating) await maintenance.prepare()
       const call: Backend['call'] = (type, request) => backend.call(type, request)
       const notifications = await openWake(db, options, call)
@@ -189,7 +191,10 @@ export class PostgresBackend implements Backend {
       const releaseDeferred = (): void => deferred.releaseInBackground()
       const notifyLater = (queue: string): void => deferredWakes.add(queue)
       const callbacks = { notify, notifyLater, notifyPublished, releaseDeferred }
-      const transactional = new PostgresTransactional({ statements, mark, server, ...callbacks })
+      // Behind a pooler, the server would probe the pooler and not this host.
+      const isSessionPooled = location.kind === 'url' && location.target.isSessionPooled === true
+      const needsKeepAlive = (): boolean => !isSessionPooled && db.facts.needsStepKeepAlive
+      const transactional = new PostgresTransactional({ statements, mark, server, needsKeepAlive, ...callbacks })
       const { schema } = location
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
       const services = { ...notifications, transactional, deferred, maintenance, options, leases }

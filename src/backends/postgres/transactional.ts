@@ -26,6 +26,7 @@ import {
 } from '../transactional.ts'
 import type { Database } from './connection/database.ts'
 import { classifyError } from './connection/errors.ts'
+import { stepKeepAlive } from './connection/keep-alive.ts'
 import type { Placement } from './notify/owner-wake.ts'
 import { inSchema, type Statement, type Statements, valuesFor } from './statement.ts'
 
@@ -35,6 +36,8 @@ export interface PostgresTransactionalOptions {
   readonly mark: string
   /** The server's name in messages. */
   readonly server: string
+  /** Whether a step's transaction must set the server's keep-alives. */
+  readonly needsKeepAlive: () => boolean
   /** Wakes an idle worker in this process or another. */
   readonly notify: (queue: string, jobs?: readonly Placement[]) => void
   /** Tells the workers of a job that is not due soon. */
@@ -74,14 +77,15 @@ export class PostgresTransactional implements TransactionalEnqueue {
   }
 
   /** Returns the statement that checks the lease and stores a step checkpoint in the application's transaction. */
-  recordWrite({ id, token }: LeaseRef): RecordWrite {
-    const { statements, mark } = this.options
+  recordWrite({ id, token }: LeaseRef, leaseMs: number): RecordWrite {
+    const { statements, mark, needsKeepAlive } = this.options
     const statement = statements.get('step_add_in_transaction')
     const names = ['mark', ...statement.args.map(({ name }) => name)]
     return {
       dialect: this.dialect,
       statements: [{ text: this.textOf(statement, false), names }],
       values: { mark, id, token },
+      ...(needsKeepAlive() && { keepAlive: stepKeepAlive(leaseMs) }),
     }
   }
 

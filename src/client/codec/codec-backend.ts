@@ -70,7 +70,7 @@ function transactionalWithCodec(writer: TransactionalEnqueue, codec: Codec, wrap
     written: (job, result, onEnd) => writer.written?.(job, result, onEnd),
     publish: (events) => writer.publish(mapField(events, 'payload', wrap)),
     published: (...args) => writer.published?.(...args),
-    recordWrite: (lease) => ({ ...writer.recordWrite(lease), needsCodec: true }),
+    recordWrite: (...args) => ({ ...writer.recordWrite(...args), needsCodec: true }),
     toError: (cause) => writer.toError(cause),
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { requireTransactions } from '../../../backends/capabilities.ts'
-import type { JobSteps, LeaseRef, StepQuery } from '../../../backends/protocol/index.ts'
+import type { ClaimedJob, JobSteps, LeaseRef, StepQuery } from '../../../backends/protocol/index.ts'
 import type { RecordWrite } from '../../../backends/transactional.ts'
 import type { Timers } from '../../../core/clock.ts'
 import type { BackendActor } from '../../kernel/backend-actor.ts'
@@ -29,6 +29,7 @@ export interface CheckpointReaderOptions extends StepObserverOptions {
   readonly timers: Timers
   /** Returns true once the worker has stopped claiming jobs. No new step starts after that. */
   readonly isStopping: () => boolean
+  readonly leaseMsOf: (job: ClaimedJob) => number
 }
 
 export class CheckpointReader {
@@ -49,10 +50,10 @@ export class CheckpointReader {
    * Returns the write that stores a checkpoint inside the caller's transaction. Throws UNSUPPORTED if the backend
    * cannot do that.
    */
-  recordWrite(lease: LeaseRef): RecordWrite {
-    const { backend } = this.#options
+  recordWrite(job: ClaimedJob): RecordWrite {
+    const { backend, leaseMsOf } = this.#options
     requireTransactions(backend.backend, 'ctx.transaction')
-    return backend.transactional().recordWrite(lease)
+    return backend.transactional().recordWrite(job, leaseMsOf(job))
   }
 
   /**

@@ -17,6 +17,7 @@ import {
   type Target,
 } from './location.ts'
 import type { PoolOptions } from './pool-options.ts'
+import { PoolRequests } from './pool-requests.ts'
 import type { DriverTls } from './tls.ts'
 import { isPostgresUrl, parseTarget } from './url.ts'
 import type { Wiring } from './wiring.ts'
@@ -162,6 +163,7 @@ export class CallerPool implements ClientSource {
   readonly ownsConnections = false
   readonly isRefusingSettings = false
   readonly hasSettings = false
+  readonly endpointIndex = 0
   private readonly borrower: PoolBorrower
   private readonly listeners = new Set<ErrorListener>()
 
@@ -171,7 +173,7 @@ export class CallerPool implements ClientSource {
     deadlines: Deadlines,
   ) {
     this.server = serverOfPool(pool)
-    this.borrower = new PoolBorrower(pool, this.server, wiring, deadlines)
+    this.borrower = new PoolBorrower(PoolRequests.of(pool), this.server, wiring, deadlines)
   }
 
   onIdleError(listener: ErrorListener): void {
@@ -185,6 +187,9 @@ export class CallerPool implements ClientSource {
 
   /** The application's pool chooses its own server. */
   failOver(): void {}
+
+  /** The idle connections belong to the application. */
+  afterTimeout(): void {}
 
   async close(): Promise<void> {
     this.borrower.close()

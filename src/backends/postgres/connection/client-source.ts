@@ -2,9 +2,10 @@
  * A source of connections: Holdfast's own pool or the application's. Each borrowed connection gets an error listener,
  * because an unhandled connection error would crash the process.
  */
-import type { Pool, PoolClient } from 'pg'
+import type { PoolClient } from 'pg'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { closed, noConnection } from './errors.ts'
+import type { OnConnection } from './pool-requests.ts'
 import type { Wiring } from './wiring.ts'
 
 export interface ClientSource {
@@ -16,11 +17,21 @@ export interface ClientSource {
   readonly isRefusingSettings: boolean
   /** Whether Holdfast sends its session settings. A pooler may still ignore them. */
   readonly hasSettings: boolean
+  /** The position of the current server among the hosts of the URL. */
+  readonly endpointIndex: number
   /** Rejects with the driver's error or a HoldfastError. */
   connect(): Promise<PoolClient>
   /** Called when this connection's server is read-only. New connections go to the next server, if there is one. */
   failOver(client: PoolClient): void
+  /** Called when a request that was sent at `sentAt` has timed out. */
+  afterTimeout(sentAt: number): void
   close(): Promise<void>
+}
+
+/** A pool, or the `PoolRequests` in front of it. */
+interface Lender {
+  connect(onConnection: OnConnection): void
+  withdraw?(onConnection: OnConnection): void
 }
 
 /** The pool handles a connection's errors only while it is idle, so a borrowed connection needs this listener. */
@@ -38,7 +49,7 @@ export class PoolBorrower {
   private readonly pendingRequests = new Set<(error: Error) => void>()
 
   constructor(
-    private readonly pool: Pool,
+    private readonly pool: Lender,
     private readonly server: string,
     { limits }: Wiring,
     private readonly deadlines: Deadlines,
@@ -50,18 +61,20 @@ export class PoolBorrower {
   take(): Promise<PoolClient> {
     return new Promise((resolve, reject) => {
       const rejectRequest = (error: Error): void => {
+        this.pool.withdraw?.(onConnection)
         if (this.pendingRequests.delete(rejectRequest)) reject(error)
       }
       this.pendingRequests.add(rejectRequest)
       const deadline = this.deadlines.add(this.waitMs, () => rejectRequest(noConnection(this.server, this.waitMs)))
-      this.pool.connect((error, client) => {
+      const onConnection: OnConnection = (error, client) => {
         this.deadlines.delete(deadline)
         if (client === undefined) return rejectRequest(error ?? noConnection(this.server, this.waitMs))
         client.on('error', ignoreConnectionError)
         if (this.pendingRequests.delete(rejectRequest)) resolve(client)
         // The pool calls the next request from within a release, so many late ones would overflow the stack.
         else queueMicrotask(() => release(client))
-      })
+      }
+      this.pool.connect(onConnection)
     })
   }
 

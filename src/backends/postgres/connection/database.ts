@@ -11,6 +11,7 @@ import { warnOnce } from '../../../core/warnings.ts'
 import { isLockError } from '../../backend.ts'
 import { type ChangeListener, Changes } from '../../shared/server-changes.ts'
 import { type ClientSource, release } from './client-source.ts'
+import { resetConnection } from './driver-socket.ts'
 import { type ClassifiedError, classifyError, closed, isStandby, rolledBack, sqlStateOf } from './errors.ts'
 import { Exchange, type Prepared, StatementFailure } from './exchange.ts'
 import { hasExpectedPlanMode } from './own-pool.ts'
@@ -33,6 +34,10 @@ export interface DatabaseFacts extends ServerFacts {
   readonly isPooled: boolean
   /** Whether each claim and transaction must set the send timeout, because the sessions lack it. */
   readonly needsSendTimeout: boolean
+  /** Whether a transactional step must set keep-alives: the operator has set none, and no pooler has been detected. */
+  readonly needsStepKeepAlive: boolean
+  /** The position of the current server among the hosts of the URL. */
+  readonly endpointIndex: number
   /** The number of retries after a conflict. */
   readonly repeats: number
   /** The number of failovers and restarts detected. */
@@ -136,12 +141,14 @@ export class PostgresDatabase implements Database {
   }
 
   get facts(): DatabaseFacts {
-    const { facts, changeCount, needsSendTimeout } = this.serverWatch
+    const { facts, changeCount, needsSendTimeout, hasConfiguredKeepAlive } = this.serverWatch
     return {
       ...facts,
       server: this.source.server,
       isPooled: this.isPooled,
       needsSendTimeout,
+      needsStepKeepAlive: !hasConfiguredKeepAlive && !this.isPooled && !this.areSettingsIgnored,
+      endpointIndex: this.source.endpointIndex,
       repeats: this.repeats,
       changes: changeCount,
     }
@@ -350,7 +357,13 @@ export class PostgresDatabase implements Database {
 
   private releaseClient(client: PoolClient, isDiscarded: boolean): void {
     if (!this.borrowedClients.delete(client)) return
-    release(client, isDiscarded)
+    // The reset waits until here, because a statement can time out while the upload ahead of it still makes progress.
+    const sentAt = this.exchange.timedOutRequestAt(client)
+    if (sentAt !== undefined) {
+      resetConnection(client)
+      this.source.afterTimeout(sentAt)
+    }
+    release(client, isDiscarded || sentAt !== undefined)
     this.onReturn()
   }
 
@@ -381,6 +394,10 @@ export class PostgresDatabase implements Database {
     const { server } = this.source
     const message = `PostgreSQL at ${server} is behind a transaction pooler: prepared statements are now disabled; set 'pooler=transaction' to avoid this warning (${reason})`
     warnOnce(this, this.wiring, { code: 'POOLER', server }, message)
+  }
+
+  private get areSettingsIgnored(): boolean {
+    return this.source.hasSettings && !hasExpectedPlanMode(this.serverWatch.facts.planCacheMode)
   }
 
   /**
@@ -448,8 +465,7 @@ export class PostgresDatabase implements Database {
     if (this.source.isRefusingSettings) this.enterPoolerMode('it rejects startup settings')
     if (role === 'primary') {
       // The facts are those of the last primary, so they say nothing about a connection to a standby.
-      if (this.source.hasSettings && !hasExpectedPlanMode(this.serverWatch.facts.planCacheMode))
-        this.warnOfIgnoredSettings()
+      if (this.areSettingsIgnored) this.warnOfIgnoredSettings()
       this.planAge.renewed(client)
       return
     }

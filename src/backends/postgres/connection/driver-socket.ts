@@ -1,4 +1,5 @@
 /** Uses the socket of a `pg` client. The socket is private to the driver, and the native driver has none. */
+import { resetSocket } from '../../shared/reset-socket.ts'
 
 interface DriverClient {
   readonly connection?: { readonly stream?: { readonly bytesRead?: unknown; readonly destroy?: unknown } }
@@ -16,4 +17,12 @@ export function dropConnection(client: DriverClient): void {
   const stream = client.connection?.stream
   if (typeof stream?.destroy === 'function') stream.destroy()
   else client.end().catch(() => {})
+}
+
+/**
+ * Discards what the connection has not delivered yet. After an ordinary close, the kernel keeps retransmitting a
+ * request, which can then run long after its timeout. Does nothing if the socket cannot be reset.
+ */
+export function resetConnection(client: DriverClient): void {
+  resetSocket(client.connection?.stream)
 }

@@ -73,6 +73,9 @@ export function preparedName({ text }: Prepared): string {
 const SLOW_LINK_BYTES = 2 * 1024 * 1024
 const SLOW_LINK_MS = 600_000
 
+/** The driver's error when the `query_timeout` of the application's pool expires. It has no code. */
+const DRIVER_TIMEOUT = 'Query read timeout'
+
 /** The native driver, which has no `connection`, sends every parameter as text. */
 function driverValuesOf(client: object, { values = [] }: DriverQuery): unknown[] {
   return values.map((value) => {
@@ -93,6 +96,7 @@ function endsWithLargeBytes(row: unknown): boolean {
 export class Exchange {
   /** The columns of the statements that have returned large bytes, by their text. */
   private readonly binaryColumns = new Map<string, BinaryColumns>()
+  private readonly timedOutRequests = new WeakMap<PoolClient, number>()
   private slowUntil: number | null = null
 
   constructor(private readonly options: ExchangeOptions) {}
@@ -100,6 +104,11 @@ export class Exchange {
   /** True if the server's timeouts, which include the time on the network, recently interrupted a large transfer. */
   get isLinkSlow(): boolean {
     return this.slowUntil !== null && this.options.wiring.clock.monotonic() < this.slowUntil
+  }
+
+  /** Returns when the connection sent a request that has timed out, or undefined if none has. */
+  timedOutRequestAt(client: PoolClient): number | undefined {
+    return this.timedOutRequests.get(client)
   }
 
   /** Rejects with StatementFailure. */
@@ -181,6 +190,7 @@ export class Exchange {
         if (isSettled) return
         const extensionMs = transfers.extensionMs(answerMs, bytesReadBy(client) - readAtCheck)
         if (extensionMs === 0) {
+          this.timedOutRequests.set(client, sentAt)
           fail(timedOut(server, answerMs, stage))
           return
         }
@@ -195,6 +205,7 @@ export class Exchange {
         deadlines.delete(deadline)
         if (isSettled) return
         isSettled = true
+        if (error?.message === DRIVER_TIMEOUT) this.timedOutRequests.set(client, sentAt)
         if (error) fail(error)
         else resolve(result as Result)
       })

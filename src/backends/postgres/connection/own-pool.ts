@@ -9,6 +9,7 @@ import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { type ClientSource, PoolBorrower, release } from './client-source.ts'
 import { dropConnection } from './driver-socket.ts'
 import { classifyError, isStartupRefused, optionsRejected } from './errors.ts'
+import { IdleConnections } from './idle-connections.ts'
 import { DEFAULT_PORT, type Endpoint, serverOf, type Target } from './location.ts'
 import { withStallFallbacks } from './stall-fallbacks.ts'
 import type { DriverTls } from './tls.ts'
@@ -82,14 +83,14 @@ export class OwnPool implements ClientSource {
   private readonly limits: Limits
   private readonly pool: Pool
   private readonly borrower: PoolBorrower
+  private readonly idle: IdleConnections
   private readonly timers: Timers
   private readonly clients = new Set<PoolClient>()
   /** Connections that have already received the SET commands. */
   private readonly configuredClients = new WeakSet<PoolClient>()
   private readonly endpointIndexes = new WeakMap<object, number>()
   private omitsSettings: boolean
-  /** The index of the current endpoint. */
-  private endpointIndex = 0
+  endpointIndex = 0
 
   constructor(
     private readonly options: OwnPoolOptions,
@@ -118,6 +119,7 @@ export class OwnPool implements ClientSource {
     })
     this.pool.on('connect', (client: PoolClient) => this.clients.add(client))
     this.pool.on('remove', (client: PoolClient) => this.clients.delete(client))
+    this.idle = new IdleConnections(this.pool, wiring.clock)
     this.borrower = new PoolBorrower(this.pool, this.server, wiring, deadlines)
   }
 
@@ -138,7 +140,7 @@ export class OwnPool implements ClientSource {
     for (let triesLeft = this.options.target.endpoints.length; ; triesLeft -= 1) {
       const { endpointIndex, omitsSettings } = this
       try {
-        return await this.withSessionSettings(await this.borrower.take())
+        return await this.withSessionSettings(await this.take())
       } catch (error) {
         if (!omitsSettings && isStartupRefused(error)) {
           this.omitsSettings = true
@@ -153,6 +155,14 @@ export class OwnPool implements ClientSource {
           throw error
         this.advanceFrom(endpointIndex)
       }
+    }
+  }
+
+  private async take(): Promise<PoolClient> {
+    for (;;) {
+      const client = await this.borrower.take()
+      if (!this.idle.isDiscarded(client)) return client
+      release(client, true)
     }
   }
 
@@ -171,6 +181,10 @@ export class OwnPool implements ClientSource {
 
   failOver(client: PoolClient): void {
     this.advanceFrom(this.endpointIndexes.get(client) ?? this.endpointIndex)
+  }
+
+  afterTimeout(sentAt: number): void {
+    this.idle.discardIdleSince(sentAt)
   }
 
   async close(): Promise<void> {

@@ -3,6 +3,7 @@
  */
 import type { Capabilities } from '../../capabilities.ts'
 import { unsupported } from '../../shared/connection-errors.ts'
+import { HAS_CONFIGURED_KEEP_ALIVE, OWN_HAS_CONFIGURED_KEEP_ALIVE, SET_SESSION_KEEP_ALIVE } from './keep-alive.ts'
 import { HAS_CONFIGURED_SEND_TIMEOUT, setSendTimeout, supportsSendTimeout } from './send-timeout.ts'
 
 export interface ServerFacts {
@@ -26,6 +27,8 @@ export interface ServerReport {
   readonly supportsSendTimeout: boolean
   /** Whether an operator has set the send timeout. Undefined if the report did not read `pg_settings`. */
   readonly hasConfiguredSendTimeout: boolean | undefined
+  /** The same for any of the server's keep-alive settings. */
+  readonly hasConfiguredKeepAlive: boolean | undefined
   /** Changes after a failover, a restart or a timeline switch. */
   readonly identity: string
   /** Changes after a failover or a recovery to an earlier time, but not after a restart. */
@@ -67,24 +70,31 @@ const SHORT_REPORT = `SELECT ${SETTINGS}, '' AS system_id, '' AS timeline, '' AS
  *
  * An own session then compresses large values with LZ4, unless the server lacks it or an administrator has chosen a
  * method. A column option would need a table lock, and its dump would fail to restore on a server without LZ4.
- * The session also gets a send timeout, under the same conditions.
+ * The session also gets a send timeout and keep-alives, under the same conditions.
  */
 export const sessionSetup = (
   sendMs: number,
   mayCheckSupport: boolean,
-): string => `is_own_session, has_configured_send_timeout,
+): string => `is_own_session, has_configured_send_timeout, has_configured_keep_alive,
+  CASE WHEN is_own_session AND NOT has_configured_keep_alive THEN ${SET_SESSION_KEEP_ALIVE} END AS keep_alive,
   CASE WHEN is_own_session AND NOT has_configured_send_timeout AND ${supportsSendTimeout(mayCheckSupport)}
     THEN ${setSendTimeout(sendMs, 'session')} END AS send_timeout,
   CASE WHEN is_own_session AND may_use_lz4 THEN set_config('default_toast_compression', 'lz4', false) END AS compression
   FROM (
     SELECT bool_or(name = 'plan_cache_mode' AND source IN ('client', 'session')) AS is_own_session,
       ${HAS_CONFIGURED_SEND_TIMEOUT} AS has_configured_send_timeout,
+      ${OWN_HAS_CONFIGURED_KEEP_ALIVE} AS has_configured_keep_alive,
       bool_or(name = 'default_toast_compression' AND source = 'default' AND 'lz4' = ANY (enumvals)) AS may_use_lz4
     FROM pg_catalog.pg_settings
   ) AS settings`
 
 /** Takes the place of `sessionSetup` for a session that Holdfast must not change. */
-export const SESSION_CHECK = `(SELECT ${HAS_CONFIGURED_SEND_TIMEOUT} FROM pg_catalog.pg_settings) AS has_configured_send_timeout`
+export const SESSION_CHECK = `has_configured_send_timeout, has_configured_keep_alive
+  FROM (
+    SELECT ${HAS_CONFIGURED_SEND_TIMEOUT} AS has_configured_send_timeout,
+      ${HAS_CONFIGURED_KEEP_ALIVE} AS has_configured_keep_alive
+    FROM pg_catalog.pg_settings
+  ) AS settings`
 
 /** The queries to try in turn, until the server permits one. Including `sessionSql` saves a round trip. */
 export const reportQueries = (sessionSql: string | null, mayCheckSupport: boolean): readonly string[] =>
@@ -102,6 +112,7 @@ export function readReport(row: unknown): ServerReport {
     isOwnSession: fields.is_own_session === true,
     supportsSendTimeout: fields.supports_send_timeout === true,
     hasConfiguredSendTimeout: fields.has_configured_send_timeout as boolean | undefined,
+    hasConfiguredKeepAlive: fields.has_configured_keep_alive as boolean | undefined,
     identity: ['system_id', 'timeline', 'started_at', 'statistics_since'].map(text).join(' '),
     history: ['system_id', 'timeline'].map(text).join(' '),
     facts: {

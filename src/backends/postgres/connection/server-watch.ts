@@ -53,6 +53,7 @@ export class ServerWatch {
   private readonly rejectedQueries = new Set<string>()
   private isCrashSuspected = false
   private hasConfiguredSendTimeout = false
+  private isKeepAliveConfigured = false
   private mayCheckSupport = true
   private changesSeen = 0
 
@@ -68,6 +69,10 @@ export class ServerWatch {
 
   get needsSendTimeout(): boolean {
     return this.report?.supportsSendTimeout === true && !this.hasOwnSessions && !this.hasConfiguredSendTimeout
+  }
+
+  get hasConfiguredKeepAlive(): boolean {
+    return this.isKeepAliveConfigured
   }
 
   /** The number of failovers and restarts detected. */
@@ -101,6 +106,7 @@ export class ServerWatch {
     checkServer(report, this.options.server)
     if (report.isStandby) return 'standby'
     this.hasConfiguredSendTimeout = report.hasConfiguredSendTimeout ?? this.hasConfiguredSendTimeout
+    this.isKeepAliveConfigured = report.hasConfiguredKeepAlive ?? this.isKeepAliveConfigured
     this.reports.set(client, this.accept(report))
     return 'primary'
   }

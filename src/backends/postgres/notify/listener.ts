@@ -10,7 +10,8 @@ import type { Notification } from 'pg'
 import { type TimerHandle, withDeadline } from '../../../core/clock.ts'
 import { nonce } from '../../../core/random.ts'
 import { resetWarning, warnOnce } from '../../../core/warnings.ts'
-import { dropConnection } from '../connection/driver-socket.ts'
+import { dropConnection, resetConnection } from '../connection/driver-socket.ts'
+import { OWN_HAS_CONFIGURED_KEEP_ALIVE, SET_SESSION_KEEP_ALIVE } from '../connection/keep-alive.ts'
 import { backOffMs, type Wiring } from '../connection/wiring.ts'
 import { quoted } from '../statement.ts'
 import { type Marks, parsePayload, probeOf } from './channel.ts'
@@ -25,10 +26,13 @@ const STABLE_CONNECTION_MS = 1000
 
 /**
  * A session whose client is frozen blocks once its socket is full, and then holds back vacuum in the whole database.
- * This timeout makes the server end such a session. A timeout that the operator has set is left unchanged.
+ * The send timeout makes the server end such a session, and the keep-alives end that of a vanished client. Values that
+ * the operator has set are left unchanged.
  */
-const SET_SEND_TIMEOUT = `SELECT set_config(name, '30s', false) FROM pg_catalog.pg_settings
-WHERE name = 'tcp_user_timeout' AND setting = '0' AND EXISTS (SELECT FROM pg_listening_channels())`
+const SET_TIMEOUTS = `SELECT
+  CASE WHEN bool_or(name = 'tcp_user_timeout' AND setting = '0') THEN set_config('tcp_user_timeout', '30s', false) END,
+  CASE WHEN NOT ${OWN_HAS_CONFIGURED_KEEP_ALIVE} THEN ${SET_SESSION_KEEP_ALIVE} END
+FROM pg_catalog.pg_settings WHERE EXISTS (SELECT FROM pg_listening_channels())`
 
 /** The subset of the driver's client that the listener uses. */
 export interface ListeningClient {
@@ -40,13 +44,15 @@ export interface ListeningClient {
   end(): Promise<void>
   /** On a shared connection: records the partition channels of this store, and returns those that any store needs. */
   shareChannels?(channels: ReadonlySet<string>): ReadonlySet<string>
+  /** On a shared connection: resets it for all stores. */
+  reset?(): void
 }
 
 export interface ListenerOptions {
   readonly server: string
   readonly channel: string
   readonly wiring: Wiring
-  /** Creates an unconnected client. With several servers, each attempt uses the next one. */
+  /** Creates an unconnected client. With several servers, attempt 0 uses the pool's, and each further attempt the next. */
   makeClient(attempt: number): ListeningClient
   /** Sends a notification on the channel from another connection. */
   sendProbe(payload: string): Promise<unknown>
@@ -62,11 +68,20 @@ export interface ListenerOptions {
   readonly aliveEveryMs?: number
 }
 
+class Timeout extends Error {}
+
+function abandon(client: ListeningClient): void {
+  if (client.reset === undefined) resetConnection(client)
+  else client.reset()
+  dropConnection(client)
+}
+
 export class Listener {
   private client: ListeningClient | undefined
   private running: Promise<void> | undefined
   private isReceiving = false
   private isClosed = false
+  private attempt = 0
   private partitionChannels: readonly string[] = []
   private hasChannelChanges = false
   private onProbe: (nonce: string) => void = () => {}
@@ -92,6 +107,13 @@ export class Listener {
     if (this.isReceiving) this.interruptPause()
   }
 
+  /** Reconnects after the server has changed. A replaced primary can stay up and pass every health check. */
+  followServer(): void {
+    this.attempt = 0
+    if (this.client === undefined) this.interruptPause()
+    else abandon(this.client)
+  }
+
   async close(): Promise<void> {
     this.isClosed = true
     this.isReceiving = false
@@ -103,9 +125,9 @@ export class Listener {
   private async run(): Promise<void> {
     const { clock, random } = this.options.wiring
     let [failures, missedProbes] = [0, 0]
-    for (let attempt = 0; !this.isClosed; attempt += 1) {
+    while (!this.isClosed) {
       const startedAt = clock.monotonic()
-      const endReason = await this.runConnection(attempt)
+      const endReason = await this.runConnection(this.attempt++)
       if (this.isClosed) return
       missedProbes = endReason === 'probeMissed' ? missedProbes + 1 : 0
       if (clock.monotonic() - startedAt > STABLE_CONNECTION_MS) failures = 0
@@ -145,7 +167,7 @@ export class Listener {
       }
       // Only the probe proves that no pooler shares this session. A server that refuses the setting can still notify.
       await this.withTimeout(
-        client.query(SET_SEND_TIMEOUT).catch(() => {}),
+        client.query(SET_TIMEOUTS).catch(() => {}),
         wiring.limits.answerMs,
       )
       if (this.isClosed) return 'lost'
@@ -153,7 +175,8 @@ export class Listener {
       resetWarning(this, 'LISTEN')
       await this.monitorConnection(client, connectionEnded)
       return 'lost'
-    } catch {
+    } catch (error) {
+      if (error instanceof Timeout) abandon(client)
       return 'lost'
     } finally {
       this.isReceiving = false
@@ -240,7 +263,7 @@ export class Listener {
   }
 
   private withTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T> {
-    return withDeadline(work, timeoutMs, this.options.wiring.timers, () => new Error('late'))
+    return withDeadline(work, timeoutMs, this.options.wiring.timers, () => new Timeout())
   }
 
   /** Sleeps for `waitMs`, or until `interruptPause` is called. */

@@ -65,6 +65,7 @@ export async function openWake(
       onCancelled: () => wake.receivedCancel(),
       onFinishes: (message) => finishNotifications.received(message),
     })
+  db.onChange(async () => listener?.followServer())
   const wake = new Wake({ clock, timers, random: wiring.random, notifier, listener })
   const channels = new PartitionChannels({ db, channel, clock, timers, listener, call: notifier && call })
   const owners = new OwnerWake({ channels, timers, wakeAll: (topic) => notifier?.notify(topic) })
@@ -103,7 +104,7 @@ function listenSourceFor(
   if (listen === null) return null
   if (listen !== undefined) return listenSourceAt(listen, wiring)
   if (location.isPooled || db.facts.isPooled) return null
-  if (location.kind === 'url') return listenSourceAt(location.target, wiring)
+  if (location.kind === 'url') return listenSourceAt(location.target, wiring, () => db.facts.endpointIndex)
   // Pass the pool's options object itself, because a copy would lose its non-enumerable password.
   const { pool } = location
   const connection = connections.get(pool) ?? new SharedConnection(() => withStallFallbacks(new Client(pool.options)))
@@ -111,13 +112,16 @@ function listenSourceFor(
   return { server: db.facts.server, makeClient: () => connection.client(channel) }
 }
 
-function listenSourceAt(target: Target, wiring: Wiring): ListenSource {
+function listenSourceAt(target: Target, wiring: Wiring, firstIndex: () => number = () => 0): ListenSource {
   const tls = driverTls(target.tls)
   const { endpoints } = target
   return {
     server: serverOf(target),
     makeClient: (attempt) => {
-      const endpoint = endpoints[attempt % endpoints.length] ?? { host: 'localhost', port: DEFAULT_PORT }
+      const endpoint = endpoints[(firstIndex() + attempt) % endpoints.length] ?? {
+        host: 'localhost',
+        port: DEFAULT_PORT,
+      }
       const connectionTimeoutMillis = wiring.limits.connectMs
       return withStallFallbacks(new Client({ ...clientConfig(target, endpoint, tls), connectionTimeoutMillis }))
     },

@@ -5,7 +5,7 @@
  */
 import { EventEmitter } from 'node:events'
 import type { Client } from 'pg'
-import { dropConnection } from '../connection/driver-socket.ts'
+import { dropConnection, resetConnection } from '../connection/driver-socket.ts'
 import { quoted } from '../statement.ts'
 import type { ListeningClient } from './listener.ts'
 
@@ -106,6 +106,12 @@ class SharedClient extends EventEmitter implements ListeningClient {
     const { physical } = this
     this.physical = null
     if (physical?.members.delete(this) === true) this.emit('end')
+  }
+
+  reset(): void {
+    if (this.physical === null) return
+    resetConnection(this.physical.client)
+    dropConnection(this.physical.client)
   }
 
   /** Leaves the shared connection. */

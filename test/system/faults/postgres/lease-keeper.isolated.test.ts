@@ -88,7 +88,7 @@ it('uses the thread for a pool with plain options, and warns and uses the main l
     { write: (line: string) => warned.push((JSON.parse(line) as { code: string }).code) },
   )
   const poolOf = (config: PoolConfig): Pool => {
-    const pool = new Pool(config)
+    const pool = new Pool({ ...config, connectionTimeoutMillis: 5000, keepAlive: true })
     closers.push(() => pool.end())
     return pool
   }

@@ -1,0 +1,79 @@
+/**
+ * Limits Holdfast's unanswered requests for a connection of the application's pool. `pg` cannot withdraw a request, and
+ * one that is connecting to a vanished server keeps its place in the pool long after Holdfast has given up on it.
+ * Further requests therefore wait here, where they can be withdrawn, and one place remains for the application.
+ */
+import type { Pool, PoolClient } from 'pg'
+
+export type OnConnection = (error: Error | undefined, client: PoolClient | undefined) => void
+
+export class PoolRequests {
+  /** All stores that use a pool share its limit. */
+  private static readonly byPool = new WeakMap<Pool, PoolRequests>()
+  private readonly waiting = new Set<OnConnection>()
+  private unanswered = 0
+  private isWatchingReleases = false
+
+  private constructor(private readonly pool: Pool) {}
+
+  static of(pool: Pool): PoolRequests {
+    const requests = PoolRequests.byPool.get(pool) ?? new PoolRequests(pool)
+    PoolRequests.byPool.set(pool, requests)
+    return requests
+  }
+
+  connect(onConnection: OnConnection): void {
+    this.waiting.add(onConnection)
+    this.sendWaiting()
+  }
+
+  /** Does nothing if the pool already has the request. */
+  withdraw(onConnection: OnConnection): void {
+    this.waiting.delete(onConnection)
+    this.watchReleases()
+  }
+
+  /** A request that an idle connection will answer opens no connection, so it needs no place. */
+  private get hasRoom(): boolean {
+    const { options, idleCount, waitingCount } = this.pool
+    return this.unanswered === 0 || !(this.unanswered >= options.max - 1) || idleCount > waitingCount
+  }
+
+  private sendWaiting(): void {
+    for (const onConnection of this.waiting) {
+      if (!this.hasRoom) break
+      this.waiting.delete(onConnection)
+      this.send(onConnection)
+    }
+    this.watchReleases()
+  }
+
+  /** The pool calls back in the middle of its own bookkeeping. */
+  private readonly sendWaitingSoon = (): void => {
+    if (this.waiting.size > 0) queueMicrotask(() => this.sendWaiting())
+  }
+
+  private send(onConnection: OnConnection): void {
+    this.unanswered += 1
+    const answer: OnConnection = (error, client) => {
+      this.unanswered -= 1
+      this.sendWaitingSoon()
+      onConnection(error, client)
+    }
+    try {
+      this.pool.connect(answer)
+    } catch (error) {
+      // The driver throws if it cannot parse the pool's settings or read its certificates.
+      answer(error as Error, undefined)
+    }
+  }
+
+  /** Listens only while requests wait, so that no listener remains on the application's pool. */
+  private watchReleases(): void {
+    const hasWaiting = this.waiting.size > 0
+    if (hasWaiting === this.isWatchingReleases) return
+    this.isWatchingReleases = hasWaiting
+    if (hasWaiting) this.pool.on('release', this.sendWaitingSoon)
+    else this.pool.removeListener('release', this.sendWaitingSoon)
+  }
+}
