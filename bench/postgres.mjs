@@ -17,7 +17,7 @@ const CONNECTIONS_PER_PROCESS = 6
 const SCHEMAS = ['holdfast', 'graphile_worker', 'pgboss', 'bullmq', 'dbos', 'bench']
 
 /** Uses the server on the PATH, else Debian's newest version. */
-function program(name) {
+export function program(name) {
   try {
     execFileSync(name, ['--version'], { stdio: 'ignore' })
     return name
@@ -28,7 +28,7 @@ function program(name) {
 }
 
 /** PostgreSQL refuses to run as root, so under root it runs as the `postgres` user. */
-function unprivileged() {
+export function unprivileged() {
   if (process.getuid() !== 0) return {}
   const id = (flag) => Number(execFileSync('id', [flag, 'postgres'], { encoding: 'utf8' }))
   return { uid: id('-u'), gid: id('-g') }

@@ -4,7 +4,8 @@
 //   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
 //   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds and one store per chaos file
 //   --all      with --stores: every set, so every suite on every store, with a tenth of the seeds
-//   --release  every set with all seeds, the planted bugs, and the previous release's tests on every store
+//   --release  every set with all seeds, the planted bugs, the network faults, and the previous release's tests on
+//              every store
 //   --part=X   with --release: one of RELEASE_PARTS
 //   --explore  all randomised tests, from a random seed
 //
@@ -16,6 +17,7 @@ import { realpathSync } from 'node:fs'
 import { availableParallelism, constants, setPriority, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { findMissingSupport } from '../test/tools/network/hosts/sandbox.mjs'
 import { createMemoryFolder } from './memory-folder.mjs'
 import { printSlowestFiles, rerunStartupFailures, runVitest } from './test-vitest.mjs'
 
@@ -37,6 +39,7 @@ const FILES_AT_ONCE = {
 /** The conformance suites use short leases in real time, so they never run beside the process-heavy files. */
 const STORE_STAGES = [['conformance'], ['stores', 'processes']]
 const PREVIOUS_RELEASE = ['scripts/test-compatibility.mjs', '--all-stores']
+const NETWORK = 'test/tools/network/run.mjs'
 /** Keep each part below an hour on two cores. Its `scripts` need Linux, and run after its stages. */
 const RELEASE_PARTS = {
   conformance: { stages: [['core'], ['conformance']], hasChecks: true },
@@ -44,6 +47,7 @@ const RELEASE_PARTS = {
   'other-stores': { stages: [['other-stores']] },
   slow: { stages: [['release']] },
   planted: { scripts: [['test/tools/mutants/run.mjs']] },
+  network: { scripts: [[NETWORK], [NETWORK, '--planted']] },
   'previous-1': { scripts: [[...PREVIOUS_RELEASE, '--shard=1/3']] },
   'previous-2': { scripts: [[...PREVIOUS_RELEASE, '--shard=2/3']] },
   'previous-3': { scripts: [[...PREVIOUS_RELEASE, '--shard=3/3']] },
@@ -147,8 +151,9 @@ function resolveTemporaryFolder() {
 }
 
 function runScript(command) {
-  if (IS_LINUX) step(command.join(' '), command)
-  else skipped.push(`(needs Linux) ${command.join(' ')}`)
+  const missing = command[0] === NETWORK ? findMissingSupport() : IS_LINUX ? null : 'Linux'
+  if (missing === null) step(command.join(' '), command)
+  else skipped.push(`(needs ${missing}) ${command.join(' ')}`)
 }
 
 function selectTests() {

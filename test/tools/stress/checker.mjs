@@ -1,6 +1,7 @@
 // Checks a finished stress case. The checker uses no code of Holdfast. It compares these records:
 //
 //   stored   by job number, the store's final record of each accepted job
+//   numbers  the numbers of the accepted jobs, if they have gaps
 //   strays   the ids of listed jobs that no enqueue returned, or that were listed twice
 //   runs     each handler call that returned, with its lease epoch, its start and its end
 //   acks     each completion that the store confirmed to a worker
@@ -12,15 +13,16 @@ import { keyOf, kindOf, limitsOf } from './workload.mjs'
 
 const ofKind = (kind, records) => records.filter(({ number }) => kindOf(number) === kind)
 
-function* lost({ stored, finalRuns }) {
+function* lost({ numbers, stored, finalRuns }) {
   const hasRun = new Set(finalRuns.map(({ number }) => number))
-  for (const [number, job] of stored.entries()) {
+  for (const number of numbers) {
+    const job = stored[number]
     if (job?.state !== 'completed') yield `job ${number} is ${job?.state ?? 'missing'}`
     else if (!hasRun.has(number)) yield `job ${number} is completed, but its last attempt never returned`
   }
 }
 
-function* repeats(records) {
+export function* repeats(records) {
   const seen = new Set()
   for (const { number } of records) {
     if (seen.has(number)) yield number
@@ -28,9 +30,9 @@ function* repeats(records) {
   }
 }
 
-function* twice({ stored, strays, runs, finalRuns, acks }) {
+function* twice({ numbers, stored, strays, runs, finalRuns, acks }) {
   // A killed worker misses its last confirmations. Without the others, this rule would pass unchecked.
-  if (acks.length < stored.length / 2) yield `the workers recorded only ${acks.length} completions`
+  if (acks.length < numbers.length / 2) yield `the workers recorded only ${acks.length} completions`
   for (const id of strays) yield `the store has an extra job ${id}`
   for (const number of repeats(acks)) yield `job ${number} was completed twice`
   for (const number of repeats(finalRuns)) yield `job ${number} ran twice under one lease`
@@ -82,11 +84,18 @@ function* quota({ takes, limits }) {
   }
 }
 
-/** Returns the violations of each broken rule. */
-export function check(records) {
-  const finalRuns = records.runs.filter(({ number, epoch }) => epoch === records.stored[number]?.epoch)
-  const facts = { ...records, finalRuns, limits: limitsOf(records.stored.length) }
-  return [lost, twice, order, concurrency, rate, quota, ...(records.checksProgress ? PROGRESS_RULES : [])]
+/** Returns the violations of each broken rule. A rule is a generator of messages. */
+export const applyRules = (rules, facts) =>
+  rules
     .map((rule) => ({ rule: rule.name, violations: [...rule(facts)] }))
     .filter(({ violations }) => violations.length > 0)
+
+export const describe = (broken) =>
+  broken.map(({ rule, violations }) => `${rule} (${violations.length}): ${violations[0]}`).join('; ')
+
+export function check(records) {
+  const { stored, runs, numbers = [...stored.keys()], checksProgress } = records
+  const finalRuns = runs.filter(({ number, epoch }) => epoch === stored[number]?.epoch)
+  const facts = { ...records, numbers, finalRuns, limits: limitsOf(stored.length) }
+  return applyRules([lost, twice, order, concurrency, rate, quota, ...(checksProgress ? PROGRESS_RULES : [])], facts)
 }

@@ -47,9 +47,9 @@ export const BUGS = {
 }
 
 /** Returns the URL of the main module of a build with the bug. */
-export function buildWithBug(name) {
+export function buildWithBug(name, folder = join(PLANTED_FOLDER, name)) {
   const [path, text, replacement] = BUGS[name]
-  const [file, folder] = [join('src', path), join(PLANTED_FOLDER, name)]
+  const file = join('src', path)
   const isLua = file.endsWith('.lua')
   copyBuild(folder)
   const source = readText(join(isLua ? root : folder, file))

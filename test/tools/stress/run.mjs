@@ -8,6 +8,7 @@ import { rmSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import '../../../scripts/certificates.mjs'
 import { COLLECT_LESS } from '../../support/tuning.mjs'
+import { describe } from './checker.mjs'
 import { CASES } from './matrix.mjs'
 import { BUGS, buildWithBug, PLANTED_FOLDER } from './planted.mjs'
 import { PROGRESS_RULES } from './progress-checker.mjs'
@@ -33,8 +34,6 @@ const isSelected = (...own) => names.length === 0 || own.some((name) => names.in
 /** A large fleet needs about 8 GB of memory. The progress phase of a fleet needs CPU time to spare. */
 const runsAlone = ({ workers, checksProgress }) => workers >= LARGE_FLEET || (checksProgress && workers > 1)
 const printRow = (...cells) => console.log(`| ${cells.map((cell) => cell.toLocaleString('en')).join(' | ')} |`)
-const describe = (broken) =>
-  broken.map(({ rule, violations }) => `${rule} (${violations.length}): ${violations[0]}`).join('; ')
 
 function runCase(each, options) {
   const args = [JSON.stringify([each, options])]

@@ -2,8 +2,8 @@
 import { queueOf } from './progress-workload.mjs'
 
 /** Each of these kinds has 1 % of a round. Its jobs come in a burst, so that their limits are reached. */
-const KINDS = ['sequence', 'topic', 'capped', 'rated', 'quota', 'retried']
-const BURST = 20
+export const KINDS = ['sequence', 'topic', 'capped', 'rated', 'quota', 'retried']
+export const BURST = 20
 const ROUND = BURST * 100
 /** These kinds cost far more CPU time than plain jobs. After this many jobs, only every third round has them. */
 const DENSE_JOBS = 100_000
@@ -12,6 +12,10 @@ export function kindOf(number) {
   const hasAllKinds = number < DENSE_JOBS || Math.floor(number / ROUND) % 3 === 0
   return (hasAllKinds && KINDS[Math.floor((number % ROUND) / BURST)]) || 'plain'
 }
+
+/** The number of the job with this index among the jobs of its kind in a round. */
+export const numberOf = (kind, round, index) =>
+  round * ROUND + (kind === 'plain' ? KINDS.length : KINDS.indexOf(kind)) * BURST + index
 
 /** A burst has four keys, which later bursts use again. */
 export const keyOf = (number) => `key-${(Math.floor(number / ROUND) % 4) * 4 + (Math.floor(number / 5) % 4)}`

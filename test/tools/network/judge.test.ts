@@ -1,0 +1,71 @@
+/** Each rule of the network suite reports its fault, and a failover's window excuses only the records inside it. */
+import { expect, test } from 'vitest'
+import { judge } from './random/judge.mjs'
+
+const WINDOW = { from: 100, to: 200 }
+const [INSIDE, AFTER] = [
+  { from: 150, to: 160 },
+  { from: 300, to: 310 },
+]
+const PLAIN = 120
+
+const stored = (queue: string, id = queue, more = {}) => ({ id, queue, type: queue, state: 'completed', ...more })
+const accepted = (kind: string, number: number, when = AFTER) => ({ kind, number, id: kind, producer: 'p', ...when })
+
+/** The records of a run without a fault, with one job of each kind. */
+const cleanRun = () => ({
+  accepted: [accepted('plain', PLAIN), ...['workflow', 'caller', 'booking', 'cart'].map((kind) => accepted(kind, 0))],
+  jobs: [
+    stored('plain', 'plain', { leaseEpoch: 2 }),
+    stored('workflow', 'workflow', { output: [7, 8] }),
+    stored('caller', 'caller', { output: [0, 1, 2] }),
+    ...['a', 'b', 'c'].map((id) => stored('child', id, { invokedBy: 'caller' })),
+    stored('booking'),
+    stored('cart'),
+    stored('tick', 'tick', { scheduledFor: 1 }),
+  ],
+  runs: [{ number: PLAIN, epoch: 2, ...AFTER }],
+  acks: [{ number: PLAIN, epoch: 2, ...AFTER }],
+  takes: [],
+  reserve: [{ number: 0, epoch: 7, ...AFTER }],
+  ship: [{ number: 0, epoch: 8, ...AFTER }],
+  ticks: [{ number: 1, ...AFTER }],
+  entities: [{ key: 'p', cart: [0], audit: [0] }],
+  ledger: [{ number: 0 }],
+  accounts: [{ id: 0, bookings: 1 }],
+})
+type Run = ReturnType<typeof cleanRun>
+
+function brokenRules(change: (run: Run) => unknown, window: typeof WINDOW | null = WINDOW): string[] {
+  const run = cleanRun()
+  change(run)
+  return judge(run, window).broken.map(({ rule }) => rule)
+}
+
+test('passes a run without a fault', () => {
+  expect(brokenRules(() => {})).toEqual([])
+})
+
+test.each<[string, string, (run: Run, when: typeof WINDOW) => unknown]>([
+  ['a lost job', 'lost', (run, when) => run.accepted.push({ ...accepted('plain', PLAIN + 1, when), id: 'gone' })],
+  ['a lost workflow', 'missing', (run, when) => run.accepted.push({ ...accepted('workflow', 1, when), id: 'gone' })],
+  ['a second completion', 'twice', (run, when) => run.acks.push({ number: PLAIN, epoch: 1, ...when })],
+  ['a repeated step', 'steps', (run, when) => run.ship.push({ number: 0, epoch: 9, ...when })],
+  ['a repeated tick', 'ticks', (run, when) => run.ticks.push({ number: 1, ...when })],
+])('excuses %s only inside the window of a failover', (_, rule, change) => {
+  expect(brokenRules((run) => change(run, INSIDE))).toEqual([])
+  expect(brokenRules((run) => change(run, AFTER))).toEqual([rule])
+  expect(brokenRules((run) => change(run, INSIDE), null)).toEqual([rule])
+})
+
+test.each<[string, string, (run: Run) => unknown]>([
+  ['an unfinished job', 'stuck', (run) => run.jobs.push(stored('child', 'd', { state: 'scheduled' }))],
+  ['a job that nobody enqueued', 'twice', (run) => run.jobs.push(stored('workflow', 'extra'))],
+  ['an extra sub-job', 'subjobs', (run) => run.jobs.push(stored('child', 'd', { invokedBy: 'caller' }))],
+  ['a message that changed an entity twice', 'entities', (run) => run.entities[0]?.cart.push(0)],
+  ['a message that was not relayed', 'entities', (run) => run.entities[0]?.audit.pop()],
+  ['a second job for a tick', 'ticks', (run) => run.jobs.push(stored('tick', 'other', { scheduledFor: 1 }))],
+  ['a transaction that committed twice', 'transactions', (run) => run.ledger.push({ number: 0 })],
+])('reports %s', (_, rule, change) => {
+  expect(brokenRules(change)).toEqual([rule])
+})

@@ -1,0 +1,73 @@
+// The jobs that a run adds to the stress workload: workflows, sub-jobs, entities, ticks and transactional steps. Each
+// part has its own queue, so a Cluster spreads one workflow over several primaries.
+import { randomInt } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { now, openJournal } from '../../stress/journal.mjs'
+
+export const STEPS = ['reserve', 'ship']
+export const SUB_JOBS = 3
+export const ACCOUNTS = 2
+/** Long enough that most faults interrupt some handler. */
+const WORK_MS = 400
+export const TABLES = `CREATE TABLE ledger (number int);
+  CREATE TABLE account AS SELECT id, 0 AS bookings FROM generate_series(0, ${ACCOUNTS - 1}) AS id`
+
+export function defineFeatures({ defineEntity, defineJob, retry }) {
+  // No number of faults may dead-letter a job.
+  const optionsOf = (queue) => ({ queue, retry: retry.fixed(100, '1s'), maxCrashes: 100 })
+  const job = (name) => defineJob(name, optionsOf(name))
+  const entity = (name) => defineEntity(name, { ...optionsOf(name), initial: () => [] })
+  return {
+    ...Object.fromEntries(['workflow', 'caller', 'child', 'booking', 'tick'].map((name) => [name, job(name)])),
+    cart: entity('cart'),
+    audit: entity('audit'),
+  }
+}
+
+/** Returns the handlers, and the listener for the `completed` event of their worker. */
+export function featureHandlers(holdfast, folder) {
+  const { handle, handleEntity } = holdfast
+  const { workflow, caller, child, booking, tick, cart, audit } = defineFeatures(holdfast)
+  const note = Object.fromEntries([...STEPS, 'ticks'].map((name) => [name, openJournal(folder, name)]))
+  const startedTicks = new Map()
+  const handlers = [
+    // Each execution of a step has another result, so a repeated step shows.
+    handle(workflow, async (number, ctx) => {
+      const [from, results] = [now(), []]
+      for (const step of STEPS) {
+        results.push(await ctx.step(step, () => sleep(WORK_MS, randomInt(2 ** 40))))
+        note[step](number, results.at(-1), from, now())
+        if (step === STEPS[0]) await ctx.sleep('pause', '2s')
+      }
+      return results
+    }),
+    handle(caller, (number, ctx) => ctx.invokeMany('parts', child, partsOf(number), { concurrency: 2 })),
+    handle(child, (part) => sleep(WORK_MS, part)),
+    handle(booking, (number, ctx) =>
+      ctx.transaction('book', async (tx) => {
+        await tx.query('UPDATE account SET bookings = bookings + 1 WHERE id = $1', [number % ACCOUNTS])
+        await sleep(WORK_MS)
+        await tx.query('INSERT INTO ledger VALUES ($1)', [number])
+      }),
+    ),
+    handle(tick, (_, ctx) => void startedTicks.set(ctx.jobId, { tick: Number(ctx.scheduledFor), from: now() })),
+    handleEntity(cart, {
+      async add(number, ctx) {
+        await sleep(WORK_MS / 4)
+        ctx.state.push(number)
+        ctx.send(audit, ctx.key, 'add', number)
+      },
+    }),
+    handleEntity(audit, { add: (number, ctx) => void ctx.state.push(number) }),
+  ]
+  function onCompleted({ jobId }) {
+    const started = startedTicks.get(jobId)
+    if (started !== undefined) note.ticks(started.tick, 0, started.from, now())
+  }
+  return { handlers, onCompleted }
+}
+
+export const partsOf = (number) => Array.from({ length: SUB_JOBS }, (_, index) => number * SUB_JOBS + index)
+
+/** Each worker has a queue of its own, which shows whether that worker has recovered. */
+export const defineProbe = ({ defineJob }, worker) => defineJob('probe', { queue: `probe-${worker}` })

@@ -1,0 +1,27 @@
+// Plans for faults that a seed does not choose, or not with these durations. They run the same workload and rules.
+import { CLIENTS, WORKERS } from './plan.mjs'
+
+export const FIXED_PLANS = {
+  // The backlog includes topic jobs, whose partitions have lost all their owners.
+  'long-partition': {
+    setups: ['redis', 'postgres'],
+    faults: [
+      { kind: 'partition', atS: 5, forS: 45, clients: [...WORKERS, 'producer0'] },
+      { kind: 'partition', atS: 10, forS: 15, clients: ['producer1'] },
+    ],
+  },
+  'bad-link': {
+    setups: ['redis', 'postgres'],
+    faults: [
+      { kind: 'packet-loss', atS: 0, forS: 30, clients: CLIENTS },
+      { kind: 'lost-replies', atS: 5, forS: 15, clients: ['worker0', 'producer0'] },
+      { kind: 'partition', atS: 10, forS: 15, clients: ['worker1'] },
+    ],
+  },
+  'name-moves': { setups: ['redis-replica'], faults: [{ kind: 'vanished', atS: 8 }] },
+  'primary-becomes-replica': { setups: ['redis-replica'], faults: [{ kind: 'planned', atS: 8 }] },
+  'isolated-primary': {
+    setups: ['cluster-wait'],
+    faults: [{ kind: 'split-brain', atS: 8, forS: 5, clients: ['worker0', 'producer0'] }],
+  },
+}

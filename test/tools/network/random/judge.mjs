@@ -1,0 +1,42 @@
+// Judges a run with the stress checker and the feature rules.
+//
+// A failover that may lose writes has a window: from just before its start until the old primary accepts no more writes.
+// The store may have forgotten any enqueue or attempt that overlaps this window. Those records are removed and counted,
+// and every rule applies to the rest.
+import { applyRules, check, repeats } from '../../stress/checker.mjs'
+import { KINDS } from '../../stress/workload.mjs'
+import { FEATURE_RULES } from './feature-rules.mjs'
+
+const BACKLOG_KINDS = ['plain', ...KINDS]
+const PRODUCED_QUEUES = [...BACKLOG_KINDS, 'workflow', 'caller', 'booking', 'cart']
+
+function checkBacklog({ survivors, strays, runs, acks, takes, mayBeForgotten }) {
+  const backlog = survivors.filter(({ kind }) => BACKLOG_KINDS.includes(kind))
+  const stored = []
+  for (const { number, job } of backlog)
+    if (job !== undefined) stored[number] = { state: job.state, epoch: job.leaseEpoch, startedAt: job.startedAt }
+  const numbers = backlog.map(({ number }) => number)
+  const isRemembered = (record) => record.epoch === stored[record.number]?.epoch || !mayBeForgotten(record)
+  const [keptRuns, keptAcks, keptTakes] = [runs, acks, takes].map((records) => records.filter(isRemembered))
+  return check({ numbers, stored, strays, runs: keptRuns, acks: keptAcks, takes: keptTakes })
+}
+
+/** `window` is null if the run may lose nothing. */
+export function judge(records, window) {
+  const mayBeForgotten = ({ from, to }) => window !== null && from <= window.to && to >= window.from
+  const jobsById = new Map(records.jobs.map((job) => [job.id, job]))
+  const accepted = records.accepted.map((each) => ({ ...each, job: jobsById.get(each.id) }))
+  const survivors = accepted.filter((each) => each.job !== undefined || !mayBeForgotten(each))
+  const acceptedIds = new Set(accepted.map(({ id }) => id))
+  const strays = records.jobs
+    .filter((job) => PRODUCED_QUEUES.includes(job.queue) && (!acceptedIds.has(job.id) || jobsById.get(job.id) !== job))
+    .map(({ id }) => id)
+  const facts = { ...records, survivors, strays, mayBeForgotten }
+  return {
+    broken: [...checkBacklog(facts), ...applyRules(FEATURE_RULES, facts)],
+    accepted: accepted.length,
+    lost: accepted.filter(({ job }) => job === undefined).length,
+    repeatedJobs: [...repeats(records.acks)].length,
+    repeatedTicks: [...repeats(records.ticks)].length,
+  }
+}

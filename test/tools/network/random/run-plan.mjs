@@ -1,0 +1,69 @@
+// Runs the workload under the faults of one plan, waits until the fleet has recovered, and judges the records.
+import { mkdirSync } from 'node:fs'
+import { now } from '../../stress/journal.mjs'
+import { CONNECT_OPTIONS, limitsOf } from '../../stress/workload.mjs'
+import { retrying } from '../retrying.mjs'
+import { poll } from '../wait.mjs'
+import { applyFaults } from './faults.mjs'
+import { isFinished } from './feature-rules.mjs'
+import { defineFeatures, defineProbe, TABLES } from './features.mjs'
+import { Fleet } from './fleet.mjs'
+import { judge } from './judge.mjs'
+import { listJobs, readRun } from './records.mjs'
+
+const FOLDER = '/run/journals'
+/** Covers the longest documented recovery: PostgreSQL notices a vanished transaction, and its job then runs again. */
+const RECOVERY_MS = 90_000
+/** After its last job, a store can still have a message to relay. Maintenance finds it at the latest. */
+const RELAY_MS = 75_000
+
+async function prepare(holdfast, store) {
+  const hf = await holdfast.connect(store.url, CONNECT_OPTIONS)
+  const { maxInFlight, maxPerKey, burst, perSecond } = limitsOf(0)
+  await hf.setPolicy('capped', { maxInFlight, maxPerKey })
+  await hf.setPolicy('rated', { rate: { limit: perSecond, per: '1s', burst } })
+  await hf.schedule('tick', defineFeatures(holdfast).tick, null, { every: '1s' })
+  await hf.close()
+  await store.query?.(TABLES)
+  mkdirSync(FOLDER)
+}
+
+/** Returns a violation for each part of the fleet that does not work again after the last fault. */
+async function recover(holdfast, hf, fleet) {
+  const [healedAt, deadline, violations] = [Date.now(), now() + RECOVERY_MS, []]
+  async function expect(what, check) {
+    if (!(await poll(check, deadline - now(), 500))) violations.push(what)
+  }
+  for (const producer of fleet.producers) producer.send('stop')
+  for (const { host } of fleet.workers) {
+    const { id } = await retrying(() => hf.enqueue(defineProbe(holdfast, host.name), null))
+    await expect(`${host.name} runs no jobs`, async () => (await hf.get(id)).state === 'completed')
+  }
+  await expect('the schedule has stopped', async () =>
+    (await listJobs(hf, { queue: 'tick' })).some(({ scheduledFor }) => scheduledFor > healedAt),
+  )
+  await retrying(() => hf.unschedule('tick'))
+  for (const producer of fleet.producers)
+    await expect(`${producer.host.name} cannot enqueue`, () => producer.events('finished').length > 0)
+  await poll(async () => (await listJobs(hf)).every(isFinished), deadline - now(), 2_000)
+  return violations
+}
+
+export async function runPlan({ entry, store, mayLoseIn }, faults) {
+  const holdfast = await import(entry)
+  await prepare(holdfast, store)
+  const fleet = new Fleet({ entry, url: store.url, poolUrl: store.poolUrl, folder: FOLDER })
+  await fleet.start()
+  const failover = await applyFaults(faults, store, fleet)
+  const window = mayLoseIn.includes(failover?.kind) ? failover : null
+
+  const hf = await retrying(() => holdfast.connect(store.url, CONNECT_OPTIONS))
+  const unrecovered = await recover(holdfast, hf, fleet)
+  const judgeNow = async () => judge(await readRun(holdfast, hf, { store, fleet, folder: FOLDER }), window)
+  const isRelayed = async () => (await judgeNow()).broken.every(({ rule }) => rule !== 'entities')
+  await poll(isRelayed, RELAY_MS, 3_000)
+  const result = await judgeNow()
+  if (unrecovered.length > 0) result.broken.push({ rule: 'recovery', violations: unrecovered })
+  if (fleet.exits.length > 0) result.broken.push({ rule: 'exit', violations: fleet.exits })
+  return { ...result, failover: failover?.kind, windowMs: window && window.to - window.from }
+}
