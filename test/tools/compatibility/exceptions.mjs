@@ -12,4 +12,10 @@
  *
  * @type {readonly Exception[]}
  */
-export const EXCEPTIONS = []
+export const EXCEPTIONS = [
+  {
+    file: 'test/system/faults/postgres/lease-keeper.isolated.test.ts',
+    title: 'uses the thread for a pool with plain options, and warns and uses the main loop if they contain a function',
+    corrects: 'A TCP pool without keep-alive or a connect timeout gets no warning.',
+  },
+]
