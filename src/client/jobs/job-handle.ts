@@ -103,6 +103,7 @@ class Handle<Output> implements JobHandle<Output> {
   readonly #isCommitted: boolean
   readonly #waiters: Waiters
   readonly #job: Enqueued['job']
+  readonly #serverChanges: number
 
   constructor({ id, deduplicated, state, isCommitted, job }: Enqueued, waiters: Waiters) {
     this.id = id
@@ -111,6 +112,7 @@ class Handle<Output> implements JobHandle<Output> {
     this.#isCommitted = isCommitted
     this.#waiters = waiters
     this.#job = job
+    this.#serverChanges = waiters.results.serverChanges
   }
 
   async result(options: ResultOptions = {}): Promise<Output> {
@@ -118,7 +120,12 @@ class Handle<Output> implements JobHandle<Output> {
     const job = this.deduplicated ? undefined : this.#job
     const type = typeof job === 'object' ? job.type : job
     const timeoutMs = parseResultTimeout(options)
-    return (await this.#waiters.results.wait({ ...this.#followed, type, timeoutMs })) as Output
+    return (await this.#waiters.results.wait({
+      ...this.#followed,
+      type,
+      timeoutMs,
+      serverChanges: this.#serverChanges,
+    })) as Output
   }
 
   progress<Value>(): ProgressFeed<Value> {

@@ -60,9 +60,11 @@ const outputMissing = (job: StoredJob): HoldfastError =>
     details: { jobId: job.id },
   })
 
-export function resultLost(jobId: JobId): HoldfastError {
-  const problem =
-    'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect(), or retention in the job definition, to retain finished jobs.'
+/** `hasServerChanged` is true if the client saw a failover or restart after it last knew that the job existed. */
+export function resultLost(jobId: JobId, hasServerChanged: boolean): HoldfastError {
+  const problem = hasServerChanged
+    ? 'the job is missing after a failover or restart of the store, so it may have been lost before it ran. It may also have finished without being retained, or have been removed. Check whether its work was done before you enqueue it again.'
+    : 'the job has finished or was removed, and its result was not kept. Set keepCompleted in connect(), or retention in the job definition, to retain finished jobs.'
   return new HoldfastError('RESULT_NOT_KEPT', problem, { details: { jobId } })
 }
 

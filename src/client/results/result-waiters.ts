@@ -37,8 +37,10 @@ export interface Wait {
   readonly timeoutMs: number
   /** True if the job may be in a transaction that has not committed yet. */
   readonly mayAppear: boolean
-  /** True if the job is known to have existed. If it is missing later, it has finished. */
+  /** True if the job is known to have existed. If it is missing later, it has finished or was lost. */
   readonly wasSeen: boolean
+  /** The value of `serverChanges` when the job was enqueued, if this client enqueued it. */
+  readonly serverChanges?: number
 }
 
 interface Waiter extends Subscriber {
@@ -46,6 +48,8 @@ interface Waiter extends Subscriber {
   /** False while the job is being fetched, and once the call has its answer. */
   isWaiting: boolean
   wasSeen: boolean
+  /** The value of `serverChanges` when the job was last known to exist. */
+  serverChanges: number
   type: string | undefined
   /** The state from the last poll. */
   state: JobState | null
@@ -60,9 +64,14 @@ export class ResultWaiters {
   private readonly loading = new Set<JobId>()
   private readonly idsToFetch = new Set<JobId>()
   private isFetching = false
+  /** The number of failovers and restarts that the client has seen. */
+  serverChanges = 0
 
   constructor(private readonly context: PollContext) {
     this.poller = new JobPoller(context, { ...POLL_LIMITS, read: (due) => this.poll(due) })
+    context.backend.backend.onChange(async () => {
+      this.serverChanges += 1
+    })
   }
 
   /** Resolves with the job's output. Rejects as documented for `JobHandle.result`. */
@@ -85,6 +94,7 @@ export class ResultWaiters {
         dueAt: clock.monotonic(),
         backoffMs: BACKOFF_FIRST_MS,
         wasSeen: wait.wasSeen,
+        serverChanges: wait.serverChanges ?? this.serverChanges,
         type: wait.type,
         state: null,
         timeout: null,
@@ -103,7 +113,7 @@ export class ResultWaiters {
     const waiters = this.poller.subscribersOf(id)
     if (waiters.length === 0) return
     // A job that finished did exist, even if it was not retained.
-    for (const waiter of waiters) waiter.wasSeen = true
+    for (const waiter of waiters) this.markSeen(waiter)
     this.fetch(id)
   }
 
@@ -142,13 +152,18 @@ export class ResultWaiters {
   /** `state` is null if the job is missing. */
   private onUnfinished(waiter: Waiter, state: JobState | null, lastFailure: Failure | null = null): void {
     const { id, mayAppear } = waiter.wait
-    if (state === null && waiter.wasSeen) waiter.fail(resultLost(id))
+    if (state === null && waiter.wasSeen) waiter.fail(resultLost(id, waiter.serverChanges !== this.serverChanges))
     else if (state === null && !mayAppear) waiter.fail(notFound(id, this.context.namespace))
     else {
-      waiter.wasSeen ||= state !== null
+      if (state !== null) this.markSeen(waiter)
       waiter.state = state
       this.keepWaiting(waiter, lastFailure)
     }
+  }
+
+  private markSeen(waiter: Waiter): void {
+    waiter.wasSeen = true
+    waiter.serverChanges = this.serverChanges
   }
 
   /** After a retryable error, such as an outage, a waiter keeps polling until its timeout. */
