@@ -3,6 +3,7 @@
  * request that timed out would still run when the network recovers. A reset discards those bytes.
  */
 import { Socket } from 'node:net'
+import { RUNTIME } from '../../core/runtime.ts'
 
 /** Node has no public way to reset a TLS socket. These private members lead to the TCP handle below it. */
 interface TlsInternals {
@@ -38,7 +39,7 @@ function resetTcp(socket: Socket): boolean {
 
 function resetTls(socket: Socket): boolean {
   // Deno has the same members, but its TLS socket would never report that it has closed.
-  if ('deno' in process.versions) return false
+  if (RUNTIME !== 'Node') return false
   const tcp = (socket as TlsInternals)._handle?._parent
   if (typeof tcp?.reset !== 'function' || typeof tcp.close !== 'function') return false
   // Both methods close the handle and take a callback, so the TLS layer cleans up as usual.

@@ -647,6 +647,30 @@ export const MUTANTS = [
     test: 'resets a TCP socket',
   },
   {
+    guard: 'redis-timeout-resets-socket',
+    change: 'drop',
+    file: 'test/unit/backends/redis/connection/timeout-reset.test.ts',
+    test: 'resets the socket of a command that timed out',
+  },
+  {
+    guard: 'sentinel-follows-failover',
+    change: 'drop',
+    file: 'test/system/faults/redis/sentinel.isolated.test.ts',
+    test: 'Sentinels that disagree leaves a working primary when only one Sentinel knows of a newer one',
+  },
+  {
+    guard: 'sentinel-ignores-older-epoch',
+    change: 'false',
+    file: 'test/system/faults/redis/sentinel.isolated.test.ts',
+    test: 'Sentinels that disagree does not return to the old primary when only a Sentinel that is behind answers',
+  },
+  {
+    guard: 'sentinel-confirms-after-pause',
+    change: 'true',
+    file: 'test/system/faults/redis/sentinel.isolated.test.ts',
+    test: 'a planned failover stores the first enqueue after a blocked event loop on the new primary',
+  },
+  {
     guard: 'redis-reports-partial-enqueue',
     change: 'true',
     file: 'test/unit/backends/partial-outcome.test.ts',

@@ -14,7 +14,7 @@ test('accepts a URL object', () => {
 
 test('sends the Redis host as TLS server name unless the URL sets one', () => {
   const tlsOf = (url: string, host?: string) =>
-    targetOf(parseRedisUrl(url), host === undefined ? undefined : { host, port: 1 }).driver(0).tls
+    targetOf(parseRedisUrl(url), host === undefined ? undefined : { host, port: 1 }).driver.tls
   expect(tlsOf('rediss://cache.example.org')).toEqual({ servername: 'cache.example.org' })
   expect(tlsOf('rediss+cluster://a', 'node-1.example.org')).toEqual({ servername: 'node-1.example.org' })
   expect(tlsOf('rediss://10.0.0.7')).toEqual({})

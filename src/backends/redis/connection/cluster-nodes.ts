@@ -145,7 +145,7 @@ export class ClusterNodes {
   /** Requests the slot map on a temporary connection, because the node may be a replica. */
   private async requestSlots(endpoint: Endpoint): Promise<RedisReply> {
     const target = targetOf(this.location, endpoint)
-    const probe = new Connection(target, this.wiring, { number: 0 })
+    const probe = new Connection(target, this.wiring)
     this.probe = probe
     try {
       const report = await probe.open(true)

@@ -20,7 +20,7 @@ import type { Wiring } from './wiring.ts'
 
 const CALL_TIMEOUT_MS = 2000
 
-export interface ServersOptions extends BackendOptions {
+export interface ServersOptions extends BackendOptions, Pick<Wiring, 'isMostlyIdle'> {
   readonly timers?: Timers
   /** The timeout for one call. Default 2 s. */
   readonly callTimeoutMs?: number
@@ -38,6 +38,7 @@ export async function openServers(location: RedisLocation, options: ServersOptio
     callTimeoutMs: options.callTimeoutMs ?? CALL_TIMEOUT_MS,
     clientName: `holdfast:${options.namespace}${options.purpose === undefined ? '' : `:${options.purpose}`}`,
     settings,
+    isMostlyIdle: options.isMostlyIdle,
     slowLink: options.slowLink,
   }
   const servers = resolved.topology === 'cluster' ? new Cluster(resolved, wiring) : new Standalone(resolved, wiring)

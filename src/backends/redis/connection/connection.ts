@@ -3,13 +3,14 @@
  * command is ever sent twice, and a late reply cannot be matched to another call. Commands that are in flight when the
  * socket closes are rejected.
  *
- * States: opening (only the handshake is sent) → open → ended. `drop` ends it from any state.
+ * States: opening (only the handshake is sent) → open → ended. `drop` and `reset` end it from any state.
  */
 import { Redis, type RedisOptions } from 'ioredis'
 import type { TimerHandle } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
 import { Deadlines } from '../../../core/time/deadlines.ts'
 import { type Login, readInTime } from '../../shared/login.ts'
+import { resetSocket } from '../../shared/reset-socket.ts'
 import { Transfers } from '../../shared/transfers.ts'
 import { coalesced } from '../coalesced.ts'
 import { bytesReadBy, sendCommand } from './command.ts'
@@ -38,12 +39,6 @@ const DROP_WAIT_MS = 1000
  */
 const WAIT_SHARE = 1 / 3
 
-/** The number of the connection attempt, and the listener for pub/sub messages. */
-export interface Attempt {
-  readonly number: number
-  readonly onMessage?: ((message: string) => void) | undefined
-}
-
 export class Connection {
   /** Resolves when the socket has closed. */
   readonly ended: Promise<void>
@@ -59,11 +54,11 @@ export class Connection {
   constructor(
     private readonly target: Target,
     private readonly wiring: Wiring,
-    { number, onMessage }: Attempt,
+    onMessage?: (message: string) => void,
   ) {
     this.deadlines = new Deadlines(wiring.clock, wiring.timers)
     this.transfers = new Transfers(wiring.clock)
-    this.redis = new Redis(driverOptions(target.driver(number), wiring.callTimeoutMs))
+    this.redis = new Redis(driverOptions(target.driver, wiring.callTimeoutMs))
     this.ended = new Promise((resolve) => {
       this.resolveEnded = resolve
     })
@@ -71,6 +66,13 @@ export class Connection {
       this.firstError ??= error
     })
     if (onMessage !== undefined) this.redis.on('message', (_channel: string, message: string) => onMessage(message))
+    const onReplaced = (): void => {
+      this.firstError ??= new Error('the primary was replaced')
+      this.reset()
+    }
+    target.replaced?.addEventListener('abort', onReplaced)
+    void this.ended.then(() => target.replaced?.removeEventListener('abort', onReplaced))
+    if (target.replaced?.aborted) onReplaced()
     this.redis.on('end', () => {
       this.deadlines.clear()
       this.resolveEnded()
@@ -84,7 +86,16 @@ export class Connection {
   /**
    * Connects, authenticates, sets the client name and reads the server's INFO. Rejects if the server cannot be used.
    */
-  async open(acceptsReplica = false): Promise<ServerReport> {
+  open(acceptsReplica = false): Promise<ServerReport> {
+    return this.openWith((login) => this.handshake(login, acceptsReplica))
+  }
+
+  /** Connects to a Sentinel, whose user may be denied every command of the handshake. */
+  openWithoutHandshake(): Promise<void> {
+    return this.openWith(() => this.redis.connect())
+  }
+
+  private async openWith<T>(connect: (login: Login) => Promise<T>): Promise<T> {
     const { timers, callTimeoutMs } = this.wiring
     let timer: TimerHandle = null
     try {
@@ -95,12 +106,14 @@ export class Connection {
       })
       closed.catch(() => {})
       const login = await Promise.race([readInTime(this.target.login, callTimeoutMs, timers), closed])
+      // The driver would open a socket even after a disconnect.
+      if (this.isDropped) throw notConnected(this.target.server)
       timer = timers.set(() => {
         const isWithoutTls = this.redis.options.tls !== undefined && this.redis.status === 'connecting'
         this.firstError ??= timedOut(this.target.server, callTimeoutMs, isWithoutTls ? NO_TLS_HINT : '')
         this.drop()
       }, callTimeoutMs)
-      return await Promise.race([this.handshake(login, acceptsReplica), closed])
+      return await Promise.race([connect(login), closed])
     } catch (error) {
       this.drop()
       // The driver reports only that the connection closed. The first error that it emitted is the cause.
@@ -138,7 +151,7 @@ export class Connection {
     return report
   }
 
-  /** Sends one command. Rejects with a HoldfastError. A timeout waits for large transfers, and drops the socket. */
+  /** Sends one command. Rejects with a HoldfastError. A timeout waits for large transfers, and resets the socket. */
   send(name: string, args: readonly RedisArgument[], timeoutMs = this.wiring.callTimeoutMs): Promise<RedisReply> {
     const { server } = this.target
     if (!this.isOpen) return Promise.reject(notConnected(server))
@@ -152,7 +165,7 @@ export class Connection {
         if (isSettled) return
         const extensionMs = this.isOpen ? this.transfers.extensionMs(timeoutMs, bytesReadBy(redis) - bytesRead) : 0
         if (extensionMs === 0) {
-          this.drop()
+          this.reset()
           reject(timedOut(server, timeoutMs))
           return
         }
@@ -198,6 +211,13 @@ export class Connection {
     return wait()
   }
 
+  /** Like `drop`, but commands that have not reached the server never will. */
+  private reset(): void {
+    // @guard redis-timeout-resets-socket
+    if (!this.isDropped) resetSocket(this.redis.stream)
+    this.drop()
+  }
+
   /** Closes the socket immediately, without waiting for replies. */
   drop(): void {
     if (this.isDropped) return
@@ -236,7 +256,6 @@ function missingDatabaseError(database: number, cause: unknown): unknown {
 
 /** Disables all of the driver's automatic behaviour: reconnecting, offline queueing and resending. */
 function driverOptions(options: RedisOptions, timeoutMs: number): RedisOptions & { replyMapping: 'legacy' } {
-  const isSentinel = options.sentinels !== undefined
   return {
     ...options,
     ...connectorOf(options),
@@ -250,12 +269,8 @@ function driverOptions(options: RedisOptions, timeoutMs: number): RedisOptions &
     disableClientInfo: true,
     protocol: 2,
     replyMapping: 'legacy',
-    // One unreachable Sentinel must leave time to try the others.
-    connectTimeout: isSentinel ? timeoutMs / 4 : timeoutMs,
+    connectTimeout: timeoutMs,
     // Destroy the socket immediately instead of waiting for the server to close it.
     disconnectTimeout: 0,
-    ...(isSentinel
-      ? { sentinelRetryStrategy: () => null, sentinelCommandTimeout: timeoutMs / 4, updateSentinels: false }
-      : {}),
   }
 }

@@ -1,13 +1,12 @@
 /** Makes ioredis resolve host names with `lookupHost`. The driver has no such option for connections without TLS. */
 import { createConnection, type Socket } from 'node:net'
 import { type ConnectionOptions, connect as connectWithTls } from 'node:tls'
-import { AbstractConnector, type RedisOptions, SentinelConnector } from 'ioredis'
+import { AbstractConnector, type RedisOptions } from 'ioredis'
 import { lookupHost } from '../../shared/host-lookup.ts'
 
 type Connector = NonNullable<RedisOptions['Connector']>
 
-export function connectorOf({ sentinels, path }: RedisOptions): Pick<RedisOptions, 'Connector'> {
-  if (sentinels !== undefined) return { Connector: PrimaryConnector as Connector }
+export function connectorOf({ path }: RedisOptions): Pick<RedisOptions, 'Connector'> {
   return path ? {} : { Connector: HostConnector as Connector }
 }
 
@@ -35,33 +34,5 @@ class HostConnector extends AbstractConnector {
   override disconnect(): void {
     super.disconnect()
     if (this.#socket?.writableEnded === false) this.#socket.destroy()
-  }
-}
-
-/**
- * The private methods of the driver that open a connection to a Sentinel, and return the address of the primary. Without
- * them, the driver resolves host names itself.
- */
-interface SentinelInternals {
-  connectToSentinel?(endpoint: unknown, options?: unknown, ...rest: unknown[]): unknown
-  resolveMaster?(...args: unknown[]): unknown
-}
-
-const isPlain = (value: unknown): value is object => value?.constructor === Object
-
-/** Connects to the primary that the Sentinels report. Both can have host names. */
-class PrimaryConnector extends SentinelConnector {
-  constructor(options: RedisOptions) {
-    super(options)
-    const internals = this as unknown as SentinelInternals
-    const { connectToSentinel, resolveMaster } = internals
-    if (typeof connectToSentinel !== 'function' || typeof resolveMaster !== 'function') return
-    internals.connectToSentinel = (endpoint, more = {}, ...rest) =>
-      connectToSentinel.call(this, endpoint, isPlain(more) ? { ...more, Connector: HostConnector } : more, ...rest)
-    // The driver passes this address to the socket as its options.
-    internals.resolveMaster = async (...args) => {
-      const address = await resolveMaster.apply(this, args)
-      return isPlain(address) ? { ...address, lookup: lookupHost } : address
-    }
   }
 }

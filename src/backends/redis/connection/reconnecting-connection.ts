@@ -8,7 +8,7 @@ import { Connection } from './connection.ts'
 import { closed, notConnected } from './errors.ts'
 import { isSameServer, type ServerReport } from './server-facts.ts'
 import type { RedisArgument, RedisReply } from './servers.ts'
-import { backOffMs, type Target, type Wiring } from './wiring.ts'
+import { backOffMs, type Destination, type Target, type Wiring } from './wiring.ts'
 
 /** A connection that lasted this long resets the backoff. */
 const STEADY_MS = 1000
@@ -48,17 +48,18 @@ export class ReconnectingConnection {
   private connection: Connection | undefined
   private attempt = newAttempt()
   private lastError: unknown
+  private failedTarget: Target | undefined
   private endPause: () => void = () => {}
   private runLoop: Promise<void> = Promise.resolve()
   /** The server's report from the last handshake. */
   report: ServerReport | undefined
 
   constructor(
-    private readonly target: Target,
+    private readonly destination: Destination,
     private readonly wiring: Wiring,
     private readonly events: ConnectionEvents = {},
   ) {
-    this.server = target.server
+    this.server = destination.server
   }
 
   get isReady(): boolean {
@@ -111,9 +112,9 @@ export class ReconnectingConnection {
 
   private async reconnectLoop(): Promise<void> {
     let failures = 0
-    for (let attemptNumber = 0; this.state !== 'closed'; attemptNumber += 1) {
+    while (!this.isClosed()) {
       const startedMs = this.wiring.clock.monotonic()
-      await this.runConnection(attemptNumber)
+      await this.runConnection()
       if (this.isClosed()) return
       const wasSteady = this.lastError === undefined && this.wiring.clock.monotonic() - startedMs > STEADY_MS
       if (wasSteady) failures = 0
@@ -124,11 +125,15 @@ export class ReconnectingConnection {
   }
 
   /** Runs one connection from its handshake until it closes. */
-  private async runConnection(attemptNumber: number): Promise<void> {
+  private async runConnection(): Promise<void> {
     this.state = 'connecting'
+    let target: Target | undefined
     let connection: Connection | undefined
     try {
-      connection = new Connection(this.target, this.wiring, { number: attemptNumber, onMessage: this.events.onMessage })
+      const { destination } = this
+      target = 'locate' in destination ? await destination.locate(this.failedTarget) : destination
+      if (this.isClosed()) return
+      connection = new Connection(target, this.wiring, this.events.onMessage)
       this.connection = connection
       const report = await connection.open()
       if (this.isClosed()) return
@@ -137,6 +142,7 @@ export class ReconnectingConnection {
       if (!this.isClosed()) this.events.onLost?.()
     } catch (error) {
       this.lastError = error
+      this.failedTarget = target
       this.attempt.fail(error)
       this.attempt = newAttempt()
     } finally {
@@ -149,6 +155,7 @@ export class ReconnectingConnection {
     const hasServerChanged = this.report !== undefined && !isSameServer(this.report, report)
     this.report = report
     this.lastError = undefined
+    this.failedTarget = undefined
     this.state = 'ready'
     this.events.onReady?.(report, hasServerChanged)
     this.attempt.succeed()

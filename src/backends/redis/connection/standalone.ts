@@ -9,6 +9,7 @@ import { replyWordOf } from './errors.ts'
 import type { RedisLocation } from './location.ts'
 import { ReconnectingConnection } from './reconnecting-connection.ts'
 import { runScript } from './script-call.ts'
+import { SentinelWatch } from './sentinel/sentinel-watch.ts'
 import { type ServerReport, weakest } from './server-facts.ts'
 import type { RedisArgument, RedisReply, RedisServers, ServerFacts } from './servers.ts'
 import { type OnMessage, Subscriber } from './subscriber.ts'
@@ -19,6 +20,7 @@ export class Standalone implements RedisServers {
   private readonly connection: ReconnectingConnection
   private readonly waiter: Waiter
   private readonly subscriber: Subscriber
+  private readonly sentinels: SentinelWatch | null
   private readonly changes: Changes
   private readonly waitReplicas: number
   private readonly timeoutMs: number
@@ -28,7 +30,9 @@ export class Standalone implements RedisServers {
   private cachedFacts: { readonly report: ServerReport | undefined; readonly facts: ServerFacts } | undefined
 
   constructor(location: RedisLocation, wiring: Wiring) {
-    const target = targetOf(location)
+    this.sentinels = location.topology === 'sentinel' ? new SentinelWatch(location, wiring) : null
+    const target = this.sentinels?.checked ?? targetOf(location)
+    const hintTarget = this.sentinels?.unchecked ?? target
     this.changes = new Changes(wiring.timers)
     this.connection = new ReconnectingConnection(target, wiring, {
       onReady: (report, hasServerChanged) => {
@@ -36,8 +40,8 @@ export class Standalone implements RedisServers {
         if (hasServerChanged) this.changes.announce()
       },
     })
-    this.waiter = new Waiter(() => target, wiring)
-    this.subscriber = new Subscriber(() => target, wiring)
+    this.waiter = new Waiter(() => hintTarget, wiring)
+    this.subscriber = new Subscriber(() => hintTarget, wiring)
     this.waitReplicas = location.waitReplicas
     this.timeoutMs = wiring.callTimeoutMs
   }
@@ -51,7 +55,8 @@ export class Standalone implements RedisServers {
   run(script: LuaScript, keys: readonly string[], args: readonly RedisArgument[]): Promise<RedisReply> {
     // Every call that was sent before the switch can be retried, and not only the first to fail.
     const { waitReplicas, timeoutMs, isSharded } = this
-    return runScript(this.connection, { script, keys, args, waitReplicas, timeoutMs }).catch((error: unknown) => {
+    const reply = runScript(this.connection, { script, keys, args, waitReplicas, timeoutMs })
+    return (this.sentinels?.confirm(reply) ?? reply).catch((error: unknown) => {
       throw replyWordOf(error) === 'CROSSSLOT' && !isSharded ? this.switchToSharded(error) : error
     })
   }
@@ -99,6 +104,6 @@ export class Standalone implements RedisServers {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.connection.close(), this.waiter.close(), this.subscriber.close()])
+    await Promise.all([this.connection.close(), this.waiter.close(), this.subscriber.close(), this.sentinels?.close()])
   }
 }

@@ -7,7 +7,7 @@
 import type { TimerHandle } from '../../../core/clock.ts'
 import { replyWordOf } from './errors.ts'
 import { ReconnectingConnection } from './reconnecting-connection.ts'
-import type { Target, Wiring } from './wiring.ts'
+import type { Destination, Wiring } from './wiring.ts'
 
 const RECONNECT_MS = 1_000
 
@@ -24,7 +24,7 @@ export class Subscriber {
   private isClosed = false
 
   constructor(
-    private readonly targetFor: (channel: string) => Target,
+    private readonly targetFor: (channel: string) => Destination,
     private readonly wiring: Wiring,
   ) {}
 

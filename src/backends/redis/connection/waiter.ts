@@ -6,7 +6,7 @@ import { HoldfastError } from '../../../core/errors.ts'
 import { closed, replyWordOf } from './errors.ts'
 import { ReconnectingConnection } from './reconnecting-connection.ts'
 import type { RedisReply } from './servers.ts'
-import type { Target, Wiring } from './wiring.ts'
+import type { Destination, Wiring } from './wiring.ts'
 
 /** How much longer than the server's timeout the client waits. */
 const GRACE_MS = 2000
@@ -24,7 +24,7 @@ export class Waiter {
 
   /** `targetFor` selects the server before each pop. `onFailure` receives the error of a failed pop. */
   constructor(
-    private readonly targetFor: (list: string) => Target,
+    private readonly targetFor: (list: string) => Destination,
     private readonly wiring: Wiring,
     private readonly onFailure: (list: string, error: unknown) => void = () => {},
   ) {}

@@ -16,6 +16,8 @@ export interface Wiring extends TimeAndRandom {
   /** The name shown by CLIENT LIST. */
   readonly clientName: string
   readonly settings: SettingsCheck
+  /** True if calls are rare. The Sentinels are then not polled, but asked with each call. */
+  readonly isMostlyIdle?: boolean | undefined
   readonly slowLink?: SlowLink | undefined
 }
 
@@ -25,24 +27,28 @@ export interface Target {
   readonly server: string
   readonly login: ReadLogin
   readonly database: number
-  /**
-   * Returns the driver options for a connection attempt. With several Sentinels, their order differs on each attempt.
-   */
-  driver(attempt: number): RedisOptions
+  readonly driver: RedisOptions
+  /** Aborted when another server has become the primary. */
+  readonly replaced?: AbortSignal
 }
 
-/** Returns the target for a server, or for the primary that the Sentinels report. */
+/** Finds a server whose address can change. */
+export interface Locator {
+  readonly server: string
+  /** Returns the target of a connection attempt. `failed` is the last target that could not be connected to. */
+  locate(failed: Target | undefined): Promise<Target>
+}
+
+export type Destination = Target | Locator
+
+/** Returns the target for a single server, or for a node of a Cluster. */
 export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
   const { endpoints, driver, username, password, database, login = () => ({ username, password }) } = location
-  if (location.topology === 'sentinel') {
-    const server = `${driver.name} (by Sentinel ${endpoints.map(addressOf).join(', ')})`
-    return { login, database, server, driver: (attempt) => ({ ...driver, sentinels: rotated(endpoints, attempt) }) }
-  }
   const { host, port } = endpoint ?? endpoints[0] ?? { host: 'localhost', port: 6379 }
   const server = driver.path ?? addressOf({ host, port })
   // `name` applies only to Sentinel, and `ClusterNodes` has already applied `natMap` to the address of a node.
   const { name: _, natMap: __, ...options } = driver
-  return { login, database, server, driver: () => ({ ...options, ...withServerName(options.tls, host), host, port }) }
+  return { login, database, server, driver: { ...options, ...withServerName(options.tls, host), host, port } }
 }
 
 /**
@@ -52,11 +58,6 @@ export function targetOf(location: RedisLocation, endpoint?: Endpoint): Target {
 function withServerName(tls: RedisOptions['tls'] | string, host: string): Pick<RedisOptions, 'tls'> {
   if (typeof tls !== 'object' || isIP(host) !== 0) return {}
   return { tls: { servername: host, ...tls } }
-}
-
-/** Rotates the list, so that an unreachable Sentinel is not always tried first. */
-function rotated<T>(items: readonly T[], offset: number): T[] {
-  return items.map((_, index) => items[(index + offset) % items.length] as T)
 }
 
 /** Exponential backoff with full jitter. */

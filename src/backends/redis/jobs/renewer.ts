@@ -20,7 +20,7 @@ export async function openRedisRenewer(target: RedisPlace, options: RenewerOptio
   // The main thread has already warned about the server's settings.
   const warn = (): void => {}
   const serverOptions = { ...options, namespace, warn, openDeadlineMs: RENEWER_OPEN_MS, purpose: 'leases' }
-  const servers = await openServers(location, serverOptions)
+  const servers = await openServers(location, { ...serverOptions, isMostlyIdle: true })
   const session = new RedisSession(servers, namespace)
   const groupContext = new GroupContext(session, options.timers)
   return {

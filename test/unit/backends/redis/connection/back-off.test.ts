@@ -1,7 +1,6 @@
 /** Tests the reconnect backoff with injected randomness and failure counts. */
 import { expect, test } from 'vitest'
-import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
-import { backOffMs, targetOf } from '#dist/src/backends/redis/connection/wiring.js'
+import { backOffMs } from '#dist/src/backends/redis/connection/wiring.js'
 
 const always = (value: number) => ({ next: () => value, bytes: (count: number) => new Uint8Array(count) })
 
@@ -13,9 +12,4 @@ test('doubles the maximum delay from 50 ms to one second', () => {
 
 test('picks a random delay up to the maximum', () => {
   expect([0, 0.5].map((chance) => backOffMs(3, always(chance)))).toEqual([0, 200])
-})
-
-test('starts each attempt with a different Sentinel', () => {
-  const { driver } = targetOf(parseRedisUrl('redis+sentinel://a,b,c/main'))
-  expect([0, 1, 2, 3].map((attempt) => driver(attempt).sentinels?.[0]?.host)).toEqual(['a', 'b', 'c', 'a'])
 })

@@ -1,7 +1,7 @@
 /** Removes each private member of ioredis that Holdfast uses, and checks the fallback. */
 import { randomBytes } from 'node:crypto'
 import { inspect } from 'node:util'
-import { type AbstractConnector, Command, Redis, type RedisOptions, SentinelConnector } from 'ioredis'
+import { type AbstractConnector, Command, Redis, type RedisOptions } from 'ioredis'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { locationOfClient } from '#dist/src/backends/redis/connection/client-location.js'
 import { bytesReadBy, commandOf, sendCommand } from '#dist/src/backends/redis/connection/command.js'
@@ -70,13 +70,6 @@ test("closes a socket that is not in the connector's stream", async () => {
   Reflect.deleteProperty(connector, 'stream')
   connector.disconnect()
   expect(socket.destroyed).toBe(true)
-})
-
-test.each(['connectToSentinel', 'resolveMaster'])('leaves a Sentinel connector without %s unchanged', (member) => {
-  const options = { name: 'main', sentinels: [{ host: '127.0.0.1', port: server.port }] }
-  expect(Object.keys(newConnector(options))).toContain(member)
-  const connector = whileMissing(SentinelConnector.prototype, member, () => newConnector(options))
-  expect(Object.keys(connector)).toEqual(Object.keys(new SentinelConnector(options)))
 })
 
 test('never takes a Cluster without startupNodes for a local server', () => {

@@ -1,0 +1,55 @@
+/**
+ * Decides which server is the primary when Sentinels disagree. Every failover raises the `config-epoch`, so the answer
+ * with the highest epoch is the newest.
+ */
+import { addressOf, type Endpoint } from '../location.ts'
+
+/** The epoch in the answer of a Sentinel that does not report one, for example because its ACL forbids that. */
+export const NO_EPOCH = -1
+
+/** The primary according to one Sentinel. */
+export interface Answer extends Endpoint {
+  readonly epoch: number
+}
+
+/** The last answer of each configured Sentinel, or null if it did not answer. */
+export type Answers = readonly (Answer | null)[]
+
+/** The state of the client's connection to the current primary. `failed` means that the last attempt to open it failed. */
+export type ConnectionState = 'open' | 'lost' | 'failed'
+
+export const isSameAddress = (one: Endpoint, other: Endpoint): boolean => addressOf(one) === addressOf(other)
+
+/** True if more than half of the configured Sentinels name this server. */
+export const hasMajority = (server: Endpoint, answers: Answers): boolean =>
+  answers.filter((answer) => answer !== null && isSameAddress(answer, server)).length * 2 > answers.length
+
+/** Returns the primary to use from now on. It is null only if `current` is null and no Sentinel has answered. */
+export function choosePrimary(current: Answer | null, answers: Answers, state: ConnectionState): Answer | null {
+  const received = answers.filter((answer) => answer !== null)
+  const epoch = Math.max(...received.map((answer) => answer.epoch))
+  const newest = received.filter((answer) => answer.epoch === epoch)
+  const [first] = newest
+  if (first === undefined) return current
+  // Without epochs, only a majority can tell a failover from a Sentinel that is behind.
+  const agreed = epoch === NO_EPOCH ? newest.find((answer) => hasMajority(answer, answers)) : undefined
+  if (agreed !== undefined) return agreed
+  if (current === null || epoch > current.epoch) return first
+  const same = newest.find((answer) => isSameAddress(answer, current))
+  if (epoch < current.epoch) {
+    // Sentinels that restart without their configuration file count from 0 again. A minority is only behind.
+    // @guard sentinel-ignores-older-epoch
+    if (received.length * 2 <= answers.length) return current
+    return same ?? (state === 'failed' ? first : current)
+  }
+  // At one epoch, Sentinels can know one server by different addresses, and the client may not reach them all.
+  if (state === 'failed') return nextAddress(newest, current) ?? current
+  return state === 'lost' && epoch !== NO_EPOCH ? (same ?? first) : current
+}
+
+/** Returns the answer whose address follows that of `current`, so that repeated failures try every address. */
+function nextAddress(answers: readonly Answer[], current: Answer): Answer | undefined {
+  const addresses = [...new Set(answers.map(addressOf))]
+  const next = addresses[(addresses.indexOf(addressOf(current)) + 1) % addresses.length]
+  return answers.find((answer) => addressOf(answer) === next)
+}

@@ -1,0 +1,159 @@
+/**
+ * Follows the primary that the Sentinels report, for all connections of one client. A replaced primary keeps accepting
+ * writes until a Sentinel demotes it, and then discards them. The client must therefore leave it without waiting for an
+ * error.
+ *
+ * The watch asks every Sentinel, because one that is cut off together with the old primary never learns of the failover.
+ * It polls, because a subscription needs another permission and can miss its only message.
+ */
+import type { TimerHandle } from '../../../../core/clock.ts'
+import { HoldfastError } from '../../../../core/errors.ts'
+import { isError } from '../../../../core/values/type-checks.ts'
+import { cannotConnect } from '../errors.ts'
+import { addressOf, type RedisLocation } from '../location.ts'
+import type { Locator, Target, Wiring } from '../wiring.ts'
+import { type Answer, type ConnectionState, choosePrimary, hasMajority, isSameAddress } from './choose-primary.ts'
+import { Sentinel } from './sentinel.ts'
+
+/** How often each Sentinel is asked. The requests to different Sentinels are spread over this interval. */
+const POLL_MS = 1_000
+/** After this long without a request, the primary may have been replaced unnoticed. */
+const STALE_MS = 1_500
+/** How long a check of all Sentinels waits for slow ones, as a fraction of the call timeout. Late answers still count. */
+const CHECK_SHARE = 1 / 4
+
+export class SentinelWatch {
+  /** For the connection that runs scripts. It opens only after a check of all Sentinels. */
+  readonly checked: Locator
+  /** For connections that only receive hints. Their failures say nothing about the primary. */
+  readonly unchecked: Locator
+  private readonly server: string
+  private readonly sentinels: readonly Sentinel[]
+  private readonly answers: (Answer | null)[]
+  private primary: Answer | null = null
+  /** Aborted when the primary is replaced, which ends all connections to it. */
+  private replacement = new AbortController()
+  private lastError: unknown
+  private askedAt = Number.NEGATIVE_INFINITY
+  private check: Promise<void> | null = null
+  private timer: TimerHandle = null
+  private isClosed = false
+
+  constructor(
+    private readonly location: RedisLocation,
+    private readonly wiring: Wiring,
+  ) {
+    const { endpoints, driver } = location
+    const isPolling = !wiring.isMostlyIdle
+    this.server = `${driver.name} (by Sentinel ${endpoints.map(addressOf).join(', ')})`
+    this.sentinels = endpoints.map((endpoint) => new Sentinel(endpoint, location, wiring, isPolling))
+    this.answers = endpoints.map(() => null)
+    this.checked = { server: this.server, locate: (failed) => this.lookUp(failed) }
+    this.unchecked = { server: this.server, locate: async () => this.target() }
+    if (isPolling) this.pollLater(0)
+  }
+
+  /**
+   * Guards a call that was just sent. If the Sentinels have not been asked recently, as after a blocked event loop, the
+   * reply waits for their answers. The call itself is not delayed, so a slow Sentinel cannot make a lease expire.
+   */
+  confirm<T>(reply: Promise<T>): Promise<T> {
+    const check = this.checkIfStale()
+    // @guard sentinel-confirms-after-pause
+    if (check === null) return reply
+    const { signal } = this.replacement
+    return Promise.all([reply, check]).then(([result]) => {
+      if (!signal.aborted) return result
+      const message = `Redis at ${this.server}: the primary was replaced while a command was in flight`
+      throw new HoldfastError('STORE_UNAVAILABLE', message, { details: { outcome: 'unknown', server: this.server } })
+    })
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true
+    this.wiring.timers.clear(this.timer)
+    await Promise.all(this.sentinels.map((sentinel) => sentinel.close()))
+  }
+
+  private async lookUp(failed: Target | undefined): Promise<Target> {
+    await this.askAll()
+    // A client that reaches no Sentinel may be cut off together with a replaced primary.
+    if (this.answers.every((answer) => answer === null)) throw this.noAnswer()
+    this.choose(failed?.replaced === this.replacement.signal ? 'failed' : 'lost')
+    return this.target()
+  }
+
+  private noAnswer(): HoldfastError {
+    const reason = isError(this.lastError) ? this.lastError.message : 'none answered in time'
+    return cannotConnect(this.server, new Error(`no Sentinel named the primary (${reason})`))
+  }
+
+  private target(): Target {
+    if (this.primary === null) throw this.noAnswer()
+    const { driver, username, password, database, login = () => ({ username, password }) } = this.location
+    const { natMap, keepAlive, tls, enableTLSForSentinelMode } = driver
+    const announced = `${this.primary.host}:${this.primary.port}`
+    const { host, port } = (typeof natMap === 'function' ? natMap(announced) : natMap?.[announced]) ?? this.primary
+    const options = { host, port, keepAlive, ...(enableTLSForSentinelMode ? { tls } : {}) }
+    return { server: this.server, login, database, driver: options, replaced: this.replacement.signal }
+  }
+
+  private pollLater(index: number): void {
+    const { timers, clock } = this.wiring
+    const poll = (): void => {
+      if (this.checkIfStale() === null) void this.ask(index)
+      this.askedAt = clock.monotonic()
+      this.pollLater((index + 1) % this.sentinels.length)
+    }
+    this.timer = timers.set(poll, POLL_MS / this.sentinels.length, true)
+  }
+
+  /** Returns the check that is in flight, if there is one. */
+  private checkIfStale(): Promise<void> | null {
+    if (this.isClosed || this.wiring.clock.monotonic() - this.askedAt < STALE_MS) return this.check
+    const check = this.askAll().then(() => {
+      if (this.check === check) this.check = null
+    })
+    this.check = check
+    return check
+  }
+
+  /** Resolves when a majority has confirmed the primary, when every request has ended, or after a short wait. */
+  private askAll(): Promise<void> {
+    const { timers, clock, callTimeoutMs } = this.wiring
+    this.askedAt = clock.monotonic()
+    return new Promise((resolve) => {
+      // After a blocked event loop, the timer fires before the answers that arrived in time are read.
+      const timer = timers.set(() => timers.defer(resolve), callTimeoutMs * CHECK_SHARE)
+      const received: (Answer | null)[] = this.sentinels.map(() => null)
+      let pending = received.length
+      for (const index of received.keys())
+        void this.ask(index).then((answer) => {
+          received[index] = answer
+          pending -= 1
+          const primary = this.primary ?? choosePrimary(null, received, 'lost')
+          if (pending > 0 && (primary === null || !hasMajority(primary, received))) return
+          timers.clear(timer)
+          resolve()
+        })
+    })
+  }
+
+  private async ask(index: number): Promise<Answer | null> {
+    const answer = await this.sentinels[index]?.ask().catch((error: unknown) => {
+      this.lastError = error
+    })
+    this.answers[index] = answer ?? null
+    // @guard sentinel-follows-failover
+    if (this.primary !== null) this.choose('open')
+    return answer ?? null
+  }
+
+  private choose(state: ConnectionState): void {
+    const { primary: previous, replacement } = this
+    this.primary = choosePrimary(previous, this.answers, state)
+    if (previous === null || this.primary === null || isSameAddress(previous, this.primary)) return
+    this.replacement = new AbortController()
+    replacement.abort()
+  }
+}

@@ -1,0 +1,94 @@
+/** Asks one Sentinel for the primary. The connection is opened on demand. */
+import { HoldfastError } from '../../../../core/errors.ts'
+import { Connection } from '../connection.ts'
+import { closed, replyWordOf } from '../errors.ts'
+import { addressOf, type Endpoint, type RedisLocation } from '../location.ts'
+import type { RedisReply } from '../servers.ts'
+import type { Target, Wiring } from '../wiring.ts'
+import { type Answer, NO_EPOCH } from './choose-primary.ts'
+
+export class Sentinel {
+  private readonly target: Target
+  private readonly primaryName: string
+  private connection: Connection | undefined
+  private opening: Promise<void> | undefined
+  private requestsInFlight = 0
+  private isClosed = false
+
+  /** Without `isKeptOpen`, the connection is closed whenever no request is in flight. */
+  constructor(
+    endpoint: Endpoint,
+    { driver }: RedisLocation,
+    private readonly wiring: Wiring,
+    private readonly isKeptOpen: boolean,
+  ) {
+    const { sentinelUsername: username, sentinelPassword: password, sentinelTLS: tls, family } = driver
+    this.primaryName = driver.name ?? ''
+    this.target = {
+      server: addressOf(endpoint),
+      // The driver logs in, because it accepts a Sentinel that has no password.
+      driver: { ...endpoint, username, password, tls, family },
+      login: () => ({ username: undefined, password: undefined }),
+      database: 0,
+    }
+  }
+
+  /** Rejects if the Sentinel does not answer in time, or does not know the primary. */
+  async ask(): Promise<Answer> {
+    this.requestsInFlight += 1
+    try {
+      const connection = await this.connect()
+      // MASTER shows the old address until a failover has ended, but already the new epoch. The address therefore comes
+      // from the second command. In this order, an old address never gets a new epoch.
+      const [epoch, address] = await Promise.all([
+        connection.send('SENTINEL', ['MASTER', this.primaryName]).then(readEpoch, noEpochIfRefused),
+        connection.send('SENTINEL', ['GET-MASTER-ADDR-BY-NAME', this.primaryName]),
+      ])
+      if (!Array.isArray(address)) throw new Error(`${this.target.server} monitors no primary with this name`)
+      return { host: String(address[0]), port: Number(String(address[1])), epoch }
+    } catch (error) {
+      throw this.withoutAdvice(error)
+    } finally {
+      this.requestsInFlight -= 1
+      if (!this.isKeptOpen && this.requestsInFlight === 0) this.connection?.drop()
+    }
+  }
+
+  async close(): Promise<void> {
+    this.isClosed = true
+    this.connection?.drop()
+    await this.connection?.ended
+  }
+
+  private async connect(): Promise<Connection> {
+    if (this.isClosed) throw closed(this.target.server)
+    if (this.connection === undefined || (this.opening === undefined && !this.connection.isOpen)) {
+      this.connection = new Connection(this.target, this.wiring)
+      this.opening = this.connection.openWithoutHandshake().finally(() => {
+        this.opening = undefined
+      })
+    }
+    const { connection } = this
+    await this.opening
+    return connection
+  }
+
+  /** The advice for an error reply is about the primary's URL, so it would mislead. */
+  private withoutAdvice(error: unknown): unknown {
+    const isReply = error instanceof HoldfastError && replyWordOf(error) !== undefined
+    return isReply ? new Error(`${this.target.server} replied ${error.details.said}`) : error
+  }
+}
+
+function readEpoch(reply: RedisReply): number {
+  const fields = Array.isArray(reply) ? reply.map(String) : []
+  const index = fields.findIndex((name, position) => position % 2 === 0 && name === 'config-epoch')
+  const epoch = index === -1 ? Number.NaN : Number(fields[index + 1])
+  return Number.isInteger(epoch) ? epoch : NO_EPOCH
+}
+
+/** A Sentinel user may be allowed to ask only for the address. */
+function noEpochIfRefused(error: unknown): number {
+  if (replyWordOf(error) === undefined) throw error
+  return NO_EPOCH
+}

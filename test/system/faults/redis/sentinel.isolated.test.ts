@@ -1,0 +1,264 @@
+/**
+ * Tests how clients follow the Sentinels. No old primary in these tests is ever demoted, so a client gets no error from
+ * it, and can only leave it because a Sentinel says so.
+ */
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { connect, defineJob, type Holdfast, handle } from 'holdfast'
+import { Redis, type RedisOptions } from 'ioredis'
+import { afterEach, describe, expect, it } from 'vitest'
+import { block } from '../../../support/block.mjs'
+import { eventually, gate, rejection, retryUntil, within } from '../../../support/event.ts'
+import { expectEventually } from '../../../support/expect-eventually.ts'
+import { RedisStage } from '../../../support/redis/stage.ts'
+import { writeCertificate } from '../../../support/servers/certificate.ts'
+import { freePort } from '../../../support/servers/free-port.ts'
+import type { FaultProxy } from '../../../support/servers/proxy.ts'
+import { RedisSentinels } from '../../../support/servers/redis-sentinel.ts'
+import type { RedisServer, RedisServerOptions } from '../../../support/servers/redis-server.ts'
+
+// Guarantees: D14.
+
+const stage = new RedisStage()
+afterEach(() => stage.clear())
+
+const task = defineJob<string>('task')
+
+const urlOf = (sentinels: readonly { readonly port: number }[], name = 'main'): string =>
+  `redis+sentinel://${sentinels.map(({ port }) => `127.0.0.1:${port}`).join(',')}/${name}`
+
+/** Returns the names of Holdfast's connections in a reply of CLIENT LIST. */
+const namesIn = (clients: unknown): string[] => String(clients).match(/(?<= name=)holdfast\S*/g) ?? []
+const connectionsTo = async (server: RedisServer): Promise<string[]> => namesIn(await server.command('CLIENT', 'LIST'))
+
+/** Sends a command while the event loop stays blocked. */
+const blockingCommand = ({ port }: RedisServer, ...args: string[]): string =>
+  execFileSync('redis-cli', ['-h', '127.0.0.1', '-p', String(port), ...args], { encoding: 'utf8' })
+
+/** Blocks the event loop until `isOver` returns true. No test timeout can interrupt that, so it has its own. */
+function blockAtMost(isOver: () => boolean): void {
+  const deadline = performance.now() + 25_000
+  while (!isOver()) {
+    if (performance.now() > deadline) throw new Error(`still false: ${isOver}`)
+    block(100)
+  }
+}
+
+async function expectStoredOn(server: RedisServer, hf: Holdfast): Promise<void> {
+  const { id } = await retryUntil(() => hf.enqueue(task, 'probe'), 'an enqueue')
+  const direct = await stage.client(server.url)
+  expect(await direct.get(id)).not.toBeNull()
+  await direct.close()
+}
+
+describe('a planned failover', () => {
+  async function startGroup() {
+    const group = await RedisSentinels.start({ downAfterMs: 30_000 })
+    stage.defer(() => group.stop())
+    const [old, next] = group.servers as [RedisServer, RedisServer]
+    await old.command('ACL', 'SETUSER', 'default', '-slaveof', '-replicaof')
+    // With the helper's short periods, a busy machine makes the Sentinels undo a promotion.
+    for (const sentinel of group.sentinels) {
+      await sentinel.command('SENTINEL', 'DEBUG', 'PUBLISH-PERIOD', 2_000)
+      await sentinel.command('SENTINEL', 'SET', group.name, 'failover-timeout', 60_000)
+    }
+    const [leader] = group.sentinels as [RedisServer]
+    /** Blocks until a Sentinel reports the new primary. A failover is refused until the replica is known to be healthy. */
+    const failOver = () =>
+      blockAtMost(() => {
+        const ask = (command: string) => blockingCommand(leader, 'SENTINEL', command, group.name)
+        if (ask('GET-MASTER-ADDR-BY-NAME').includes(`\n${next.port}\n`)) return true
+        if (!ask('MASTER').includes('failover_in_progress') && ask('MASTER').includes(`\n${old.port}\n`))
+          ask('FAILOVER')
+        return false
+      })
+    return { group, old, next, failOver, url: urlOf(group.sentinels, group.name) }
+  }
+
+  it('moves every connection of a worker to the new primary', async () => {
+    const { old, next, failOver, url } = await startGroup()
+    const hf = await stage.client(url)
+    await hf.worker({ handlers: [handle(task, (text) => text)], poll: '1h' })
+    await (await hf.enqueue(task, 'before')).result()
+    failOver()
+    // The lease thread asks the Sentinels only when it renews.
+    await expectEventually(async () => (await connectionsTo(old)).filter((name) => !name.endsWith(':leases'))).toEqual(
+      [],
+    )
+    const producer = await stage.client(next.url)
+    expect(await (await producer.enqueue(task, 'after')).result()).toBe('after')
+    expect(await old.command('ROLE')).toContain('master')
+  })
+
+  it('stores the first enqueue after a blocked event loop on the new primary', async () => {
+    const { group, next, failOver, url } = await startGroup()
+    const hf = await stage.client(url)
+    await hf.enqueue(task, 'before')
+    const blockedAt = performance.now()
+    failOver()
+    const isKnownTo = (sentinel: RedisServer) =>
+      blockingCommand(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', group.name).includes(`\n${next.port}\n`)
+    blockAtMost(() => group.sentinels.every(isKnownTo) && performance.now() - blockedAt > 2_000)
+    const { id } = await hf.enqueue(task, 'after')
+    expect(await (await stage.client(next.url)).get(id)).not.toBeNull()
+  })
+
+  it('renews a lease on the new primary while the event loop is blocked', async () => {
+    const { old, next, failOver, url } = await startGroup()
+    const hf = await stage.client(url)
+    const hasLeaseThread = (server: RedisServer, command = '') =>
+      new RegExp(`name=holdfast\\S*:leases .* cmd=${command}`).test(blockingCommand(server, 'CLIENT', 'LIST'))
+    const finished = gate()
+    let hasRenewed = false
+    const handler = handle(task, () => {
+      try {
+        failOver()
+        blockAtMost(() => hasLeaseThread(next, 'eval'))
+        hasRenewed = true
+      } finally {
+        finished.open()
+      }
+    })
+    await hf.worker({ handlers: [handler], lease: '3s' })
+    await eventually(() => hasLeaseThread(old), 'the lease thread')
+    await hf.enqueue(task, 'blocks')
+    await within(finished.passed, 'the handler')
+    expect(hasRenewed).toBe(true)
+  })
+})
+
+/** Starts a Sentinel with a fixed view. Sentinels of servers that do not replicate never meet. */
+function sentinelOf({ port }: { readonly port: number }, epoch: number, options: RedisServerOptions = {}) {
+  const view = [`sentinel monitor main 127.0.0.1 ${port} 9`, `sentinel config-epoch main ${epoch}`]
+  return stage.server({ ...options, config: [...view, ...(options.config ?? [])], args: ['--sentinel'] })
+}
+
+/** Waits until the client has tried this Sentinel several more times. */
+async function isAskedAgain({ counters }: FaultProxy, counter: 'replies' | 'accepted' | 'refused'): Promise<void> {
+  const before = counters[counter]
+  await eventually((see) => see(counters[counter]) >= before + (counter === 'replies' ? 5 : 2), 'more polls')
+}
+
+const connectionIds = async (server: RedisServer) =>
+  String(await server.command('CLIENT', 'LIST')).match(/^id=\d+(?=.* name=holdfast)/gm)
+
+describe('Sentinels that disagree', () => {
+  /** The first Sentinel is behind, and the second knows the new primary. */
+  async function startSplit() {
+    const [old, next] = await Promise.all([stage.server(), stage.server()])
+    const [behind, current] = [
+      await stage.proxy(await sentinelOf(old, 0)),
+      await stage.proxy(await sentinelOf(next, 1)),
+    ]
+    return { old, next, behind, current, url: urlOf([behind, current]) }
+  }
+
+  it('connects to the primary with the highest epoch', async () => {
+    const { next, url } = await startSplit()
+    await expectStoredOn(next, await stage.client(url))
+  })
+
+  it('leaves a working primary when only one Sentinel knows of a newer one', async () => {
+    const { old, next, current, url } = await startSplit()
+    current.set('refuse')
+    const hf = await stage.client(url)
+    await expectStoredOn(old, hf)
+    current.set('pass')
+    await expectEventually(() => connectionsTo(old)).toEqual([])
+    await expectStoredOn(next, hf)
+  })
+
+  it('does not return to the old primary when only a Sentinel that is behind answers', async () => {
+    const { old, next, behind, current, url } = await startSplit()
+    const hf = await stage.client(url)
+    current.set('refuse')
+    current.reset()
+    await isAskedAgain(current, 'refused')
+    await next.kill()
+    await isAskedAgain(behind, 'replies')
+    expect(await connectionsTo(old)).toEqual([])
+    await next.restart()
+    await expectStoredOn(next, hf)
+  })
+
+  it('keeps its connection while no Sentinel answers', async () => {
+    const { next, behind, current, url } = await startSplit()
+    const hf = await stage.client(url)
+    const ids = await connectionIds(next)
+    behind.set('blackhole')
+    current.set('blackhole')
+    await isAskedAgain(current, 'accepted')
+    await hf.enqueue(task, 'works')
+    expect(ids).toHaveLength(1)
+    expect(await connectionIds(next)).toEqual(ids)
+  })
+
+  it('follows Sentinels that were rebuilt with a lower epoch and another primary', async () => {
+    const [old, next] = await Promise.all([stage.server(), stage.server()])
+    const sentinel = await stage.proxy(await sentinelOf(old, 5))
+    const hf = await stage.client(urlOf([sentinel]))
+    sentinel.retarget(await sentinelOf(next, 0))
+    sentinel.reset()
+    await old.kill()
+    await expectStoredOn(next, hf)
+  })
+})
+
+describe('the connection to a Sentinel', () => {
+  async function clientOf(sentinel: { readonly port: number }, options: RedisOptions): Promise<Holdfast> {
+    const sentinels = [{ host: '127.0.0.1', port: sentinel.port }]
+    const hf = await connect(new Redis({ name: 'main', sentinels, lazyConnect: true, ...options }), {
+      namespace: stage.namespace,
+    })
+    stage.defer(() => hf.close())
+    return hf
+  }
+
+  it('is shared by all connections of an idle worker, and ends in close()', async () => {
+    const primary = await stage.server()
+    const sentinel = await stage.proxy(await sentinelOf(primary, 0))
+    const hf = await stage.client(urlOf([sentinel]))
+    await hf.worker({ handlers: [handle(task, () => {})] })
+    await expectEventually(async () => (await connectionsTo(primary)).length).toBeGreaterThanOrEqual(3)
+    await expectEventually(() => sentinel.connections).toBe(1)
+    await hf.close()
+    await expectEventually(() => sentinel.connections).toBe(0)
+  })
+
+  it('follows a failover with a user who may only ask for the address', async () => {
+    const [old, next] = await Promise.all([stage.server(), stage.server()])
+    const restricted = async (primary: RedisServer) => {
+      const server = await sentinelOf(primary, 0, { users: ['app on >secret +sentinel|get-master-addr-by-name'] })
+      await server.command('ACL', 'SETUSER', 'default', 'off')
+      return server
+    }
+    const sentinel = await stage.proxy(await restricted(old))
+    const hf = await clientOf(sentinel, { sentinelUsername: 'app', sentinelPassword: 'secret' })
+    await expectStoredOn(old, hf)
+    sentinel.retarget(await restricted(next))
+    sentinel.reset()
+    await expectEventually(() => connectionsTo(old)).toEqual([])
+    await expectStoredOn(next, hf)
+  })
+
+  it('uses TLS for the Sentinel and the primary, and translates the address with natMap', async () => {
+    const { key, cert } = writeCertificate(dirname(await stage.file('certificate')))
+    const [primaryPort, sentinelPort] = [await freePort(), await freePort()]
+    const withTls = (port: number) => ({
+      config: [`tls-port ${port}`, `tls-cert-file ${cert}`, `tls-key-file ${key}`, 'tls-auth-clients no'],
+    })
+    const primary = await stage.server(withTls(primaryPort))
+    await sentinelOf(primary, 0, withTls(sentinelPort))
+    const tls = { ca: readFileSync(cert), servername: 'localhost' }
+    const natMap = { [`127.0.0.1:${primary.port}`]: { host: '127.0.0.1', port: primaryPort } }
+    const hf = await clientOf({ port: sentinelPort }, { tls, sentinelTLS: tls, enableTLSForSentinelMode: true, natMap })
+    await expectStoredOn(primary, hf)
+  })
+
+  it('names a primary that the Sentinel does not monitor', async () => {
+    const sentinel = await sentinelOf(await stage.server(), 0)
+    const error = await rejection(connect(urlOf([sentinel], 'other'), { callDeadline: '1s' }))
+    expect(error).toMatchObject({ code: 'STORE_UNAVAILABLE', message: expect.stringContaining('monitors no primary') })
+  })
+})

@@ -1,0 +1,35 @@
+/** Tests which primary a client uses when its Sentinels disagree. */
+import { expect, test } from 'vitest'
+import {
+  type ConnectionState,
+  choosePrimary,
+  NO_EPOCH,
+} from '#dist/src/backends/redis/connection/sentinel/choose-primary.js'
+
+/** `a1` is host `a` at epoch 1, `a?` is host `a` without an epoch, and `-` is no answer. */
+const answerOf = ([host = '', epoch]: string) =>
+  host === '-' ? null : { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch) }
+
+test.each<[string, string, string, ConnectionState, string]>([
+  ['finds no primary without an answer', '-', '- - -', 'lost', '-'],
+  ['starts with the highest epoch, even of a minority', '-', 'a0 a0 b1', 'lost', 'b1'],
+  ['starts with the first Sentinel at equal epochs', '-', '- a0 b0', 'lost', 'a0'],
+  ['follows a higher epoch of one Sentinel', 'a0', 'a0 b1 a0', 'open', 'b1'],
+  ['stays if no Sentinel answers', 'b1', '- - -', 'open', 'b1'],
+  ['stays if a majority is behind', 'b1', '- a0 a0', 'open', 'b1'],
+  ['returns to the same primary if a majority is behind', 'b1', '- a0 a0', 'lost', 'b1'],
+  ['keeps trying a failed primary if a minority is behind', 'b1', '- - a0', 'failed', 'b1'],
+  ['keeps trying a failed primary that one Sentinel still names', 'b1', 'b1 a0 a0', 'failed', 'b1'],
+  ['leaves a failed primary if a majority has lost its epochs', 'b5', 'c0 c0 -', 'failed', 'c0'],
+  ['adopts the lower epoch that a majority gives the same primary', 'b5', 'b0 b0 b0', 'open', 'b0'],
+  ['keeps a connection if the same epoch has another address', 'a0', 'b0 b0 b0', 'open', 'a0'],
+  ['reconnects to another address of the same epoch if its own is gone', 'a0', 'b0 b0 b0', 'lost', 'b0'],
+  ['reconnects to its own address while a Sentinel names it', 'a0', 'b0 a0 b0', 'lost', 'a0'],
+  ['tries the next address of the same epoch after a failure', 'b0', 'a0 b0 c0', 'failed', 'c0'],
+  ['tries the first address again after the last', 'c0', 'a0 b0 c0', 'failed', 'a0'],
+  ['follows a majority without epochs', 'a?', 'a? b? b?', 'open', 'b?'],
+  ['ignores a minority without epochs', 'b?', 'a? - -', 'lost', 'b?'],
+  ['leaves a failed primary for a minority without epochs', 'a?', 'b? - -', 'failed', 'b?'],
+])('%s', (_title, current, answers, state, expected) => {
+  expect(choosePrimary(answerOf(current), answers.split(' ').map(answerOf), state)).toEqual(answerOf(expected))
+})
