@@ -15,15 +15,19 @@ export function openManualPool(url) {
 /** Returns a worker's `transaction` option. */
 export const transactionsOn = (pool) => async (work) => {
   const client = await pool.connect()
+  let isBroken = false
   try {
     await client.query('BEGIN')
     const result = await work(client)
     await client.query('COMMIT')
     return result
   } catch (error) {
-    await client.query('ROLLBACK').catch(() => {})
+    isBroken = await client.query('ROLLBACK').then(
+      () => false,
+      () => true,
+    )
     throw error
   } finally {
-    client.release()
+    client.release(isBroken)
   }
 }

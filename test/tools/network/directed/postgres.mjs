@@ -104,7 +104,7 @@ export async function listenMoves(scene) {
   await store.query('ALTER SYSTEM SET default_transaction_read_only = on')
   await store.query('SELECT pg_reload_conf()')
   await store.replacePrimary()
-  const isListening = `client_addr = '${worker.host.address}' AND query LIKE '%LISTEN %'`
+  const isListening = `client_addr = '${worker.host.address}' AND query ILIKE '%listen%'`
   await expectWithin(30_000, 'the worker listens on the new primary', () => countSessions(store, isListening))
   const { id } = await enqueue(await startApp(scene, 'producer'))
   await expectWithin(20_000, 'the worker is notified of a job', () => hasCompleted(worker, id))
