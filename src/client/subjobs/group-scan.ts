@@ -4,7 +4,8 @@
  * later, so the total number of reads stays close to the size of the group.
  *
  * A scan is only a cache. A job never leaves a finished state, so a new scan in any process reaches the same position,
- * and several processes together never start more jobs than the limit allows.
+ * and several processes together never start more jobs than the limit allows. Only a failover that loses
+ * writes breaks this rule, so it discards the scans.
  */
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
 import { type Group, subJobId, subJobIds } from '../../rules/steps/sub-jobs.ts'

@@ -66,6 +66,11 @@ export class GroupTriggers {
     await this.#advance(group, new GroupScan(group), [])
   }
 
+  /** After a failover, a job that a scan has passed may be unfinished again, and a caller may lack its signal. */
+  forgetScans(): void {
+    this.#scans.clear()
+  }
+
   /** Returns the items of the groups for which `handle` returned false, or needed a locked row. */
   async #forEachGroup<Item extends Dependency>(
     items: readonly Item[],

@@ -9,6 +9,7 @@ import { readOutcome } from './group-results.ts'
 import { GroupStore, type GroupStoreContext } from './group-store.ts'
 import { GroupTriggers } from './group-triggers.ts'
 import { SubJobTree, type SubJobTreeContext } from './sub-job-tree.ts'
+import { waitingGroups } from './waiting-groups.ts'
 
 export interface SubJobsContext extends GroupEnqueueContext, GroupStoreContext, SubJobTreeContext {
   readonly unpin: (ids: readonly JobId[]) => void
@@ -20,12 +21,16 @@ export interface SubJobs {
   readonly tree: SubJobTree
   /** Signals the caller that the group has finished. */
   readonly resumeCaller: (group: Group) => Promise<unknown>
+  /** Checks every group that a caller is waiting for, for as long as `isWanted` returns true. */
+  readonly advanceGroups: (isWanted: () => boolean) => Promise<void>
 }
 
 export function createSubJobs(context: SubJobsContext): SubJobs {
   const store = new GroupStore(context)
   const tree = new SubJobTree(store, context)
   const groups = new GroupTriggers(store, tree, context.unpin)
+  // @guard failover-clears-sub-job-scans
+  context.backend.backend.onChange(async () => groups.forgetScans())
   const results = { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax }
   return {
     service: {
@@ -39,5 +44,11 @@ export function createSubJobs(context: SubJobsContext): SubJobs {
     triggers: { subjob: groups.subjob, caller: groups.caller },
     tree,
     resumeCaller: (group) => store.resumeCaller(group, undefined),
+    async advanceGroups(isWanted) {
+      for await (const page of waitingGroups(context.backend)) {
+        if (!isWanted()) return
+        await Promise.all(page.map((group) => groups.advance(group)))
+      }
+    },
   }
 }

@@ -821,6 +821,12 @@ export const MUTANTS = [
     test: 'sub-jobs starts at most `concurrency` sub-jobs, in order, when two clients run them',
   },
   {
+    guard: 'failover-clears-sub-job-scans',
+    change: 'drop',
+    file: 'test/system/faults/redis/fault-failover.test.ts',
+    test: 'waits again for the sub-jobs whose completions a failover has lost',
+  },
+  {
     guard: 'redis-output-ignores-resent-chunk',
     change: 'true',
     file: 'test/contract/live-output/suites.test.ts',

@@ -185,3 +185,33 @@ it('resumes without losing jobs or results after the server was briefly a read-o
   const runsOf = (job: string): number => claimResults.filter((grant) => grant.id === job).length
   expect([runsOf(id), runsOf(other.id), claimResults.length]).toEqual([1 + expired.length, 1, 2 + expired.length])
 })
+
+it('waits again for the sub-jobs whose completions a failover has lost', async () => {
+  const { primary, replica, link } = await pair()
+  const proxy = await stage.proxy(primary)
+  const hf = await stage.client(proxy.url)
+  const [whole, part] = [defineJob<null, number[]>('whole'), defineJob<number, number>('part', { queue: 'parts' })]
+  const [beforeFailover, afterFailover] = [gate(), gate()]
+  const handlers = [
+    handle(whole, (_, ctx) => ctx.invokeMany('parts', part, [0, 1, 2], { concurrency: 2 })),
+    handle(part, (index) => (index === 1 ? afterFailover : beforeFailover).passed.then(() => index)),
+  ]
+  await hf.worker({ handlers, lease: 3_000, reap: 200, poll: 200 })
+  const caller = await hf.enqueue(whole, null)
+  await retryUntil(async () => {
+    const { running, scheduled } = (await hf.stats()).counts
+    return running === 2 && scheduled === 1
+  }, 'the caller is suspended, and two sub-jobs run')
+  await caughtUp(primary, replica)
+
+  link.set('blackhole')
+  beforeFailover.open()
+  await retryUntil(async () => (await hf.stats()).counts.completed === 2, 'two sub-jobs complete on the old primary')
+  await primary.kill()
+  await replica.command('REPLICAOF', 'NO', 'ONE')
+  proxy.retarget(replica)
+  proxy.reset()
+  afterFailover.open()
+
+  expect(await within(caller.result(), 'the caller')).toEqual([0, 1, 2])
+})

@@ -1,0 +1,45 @@
+/**
+ * Makes one worker of the namespace check the callers of sub-jobs after a failover or a restart of the server. A caller
+ * never polls, so it would wait for ever if the store had lost its sub-jobs or the signal that resumes it.
+ */
+import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
+import { DEFAULTS } from '../core/options/config.ts'
+import { warnOfError } from '../core/telemetry.ts'
+import type { Engine } from './engine.ts'
+
+/** A call that began on the old server can still store its checkpoint on the new one. */
+const DELAY_MS = DEFAULTS.callDeadlineMs
+
+/** The check stays due in the other workers, in case one of them takes the lock over. */
+export function recheckCallers({ backend, clock, warn, advanceGroups }: Engine, { fleet }: ServiceHost): WorkerService {
+  let dueAt = Number.POSITIVE_INFINITY
+  let isChecking = false
+  let stopListening: (() => void) | null = null
+  const schedule = (): void => {
+    dueAt = clock.monotonic() + DELAY_MS
+  }
+  async function check(): Promise<void> {
+    dueAt = Number.POSITIVE_INFINITY
+    isChecking = true
+    try {
+      await advanceGroups(() => stopListening !== null)
+    } catch (error) {
+      schedule()
+      if (stopListening !== null) warnOfError(warn, error, 'could not check the callers of sub-jobs, and will retry')
+    }
+    isChecking = false
+  }
+  return {
+    start() {
+      stopListening = backend.backend.onChange(async () => schedule())
+    },
+    stop() {
+      stopListening?.()
+      stopListening = null
+    },
+    onHeartbeat(reply) {
+      // Any lock with one holder per namespace would do, and this one belongs to the other scan of all queues.
+      if (reply !== null && !isChecking && clock.monotonic() >= dueAt && fleet.locks.holds('backlog')) void check()
+    },
+  }
+}

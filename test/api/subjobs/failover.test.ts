@@ -1,0 +1,72 @@
+/** Tests callers whose store has lost a write in a failover, on the memory store and in virtual time. */
+
+import { defineJob, handle } from 'holdfast'
+import { expect, it } from 'vitest'
+import { settledAt, virtualClient } from '../../support/virtual-client.ts'
+
+const part = defineJob<number, number>('part', { queue: 'parts' })
+const whole = defineJob<null, number[]>('whole')
+const handlers = [
+  handle(whole, (_, ctx) => ctx.invokeMany('parts', part, [1, 2])),
+  handle(part, (number) => 10 * number),
+]
+
+/** Suspends a caller. Until `failOver`, the calls for which `isLost` returns true go to another store. */
+async function callerOnLosingStore(isLost: (type: string, request: string) => boolean) {
+  const other = virtualClient(() => ({})).store
+  const listeners = new Set<() => Promise<void>>()
+  const faults = { isLosing: true, failingLists: 0, lists: 0 }
+  const { world, client } = virtualClient((store) => ({
+    call(type, request) {
+      if (type === 'job.list' && faults.lists++ < faults.failingLists) return Promise.reject(new Error('no list'))
+      return (faults.isLosing && isLost(type, JSON.stringify(request)) ? other : store).call(type, request)
+    },
+    onChange(listener) {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
+    },
+  }))
+  const run = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
+  const { id } = await run(client.enqueue(whole, null))
+  for (let count = 0; count < 3; count += 1) await run(client.worker({ handlers }))
+  await world.run(world.time + 60_000)
+  expect((await run(client.get(id)))?.state).toBe('scheduled')
+
+  /** Returns the caller a minute after the failover. */
+  async function failOver() {
+    faults.isLosing = false
+    for (const listener of listeners) void listener()
+    await world.run(world.time + 60_000)
+    return run(client.get(id))
+  }
+  const resume = () => run(client.replay(id, { resume: true }).then((replay) => client.result(replay.id)))
+  return { failOver, resume, faults }
+}
+
+const isSignal = (type: string): boolean => type === 'job.signal'
+
+it('resumes a caller whose signal was lost', async () => {
+  const { failOver } = await callerOnLosingStore(isSignal)
+  expect(await failOver()).toMatchObject({ state: 'completed', output: [10, 20] })
+})
+
+it('fails the call if its sub-jobs were lost, and a replay runs them', async () => {
+  const { failOver, resume } = await callerOnLosingStore(
+    (type, request) => type === 'job.enqueue' && request.includes('parts/'),
+  )
+  expect(await failOver()).toMatchObject({ state: 'dlq', lastFailure: { code: 'INVOKE_FAILED' } })
+  expect(await resume()).toEqual([10, 20])
+})
+
+it('repeats a check that has failed', async () => {
+  const { failOver, faults } = await callerOnLosingStore(isSignal)
+  faults.failingLists = faults.lists + 1
+  expect(await failOver()).toMatchObject({ state: 'completed' })
+})
+
+it('checks once per failover, however many workers run', async () => {
+  const { failOver, faults } = await callerOnLosingStore(isSignal)
+  const before = faults.lists
+  await failOver()
+  expect(faults.lists - before).toBe(1)
+})
