@@ -167,7 +167,7 @@ export class ClusterNodes {
     for (const [address, connection] of this.connections) {
       if (addresses.has(address)) continue
       this.connections.delete(address)
-      void connection.close()
+      void connection.retire()
     }
     if (hasServerChanged) this.changes.announce()
   }

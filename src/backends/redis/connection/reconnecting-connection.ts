@@ -4,6 +4,7 @@
  * States: idle → connecting → ready → (lost) pausing → connecting …, and closed from any state. Commands are sent only
  * in `ready`.
  */
+import type { HoldfastError } from '../../../core/errors.ts'
 import { Connection } from './connection.ts'
 import { closed, notConnected } from './errors.ts'
 import { isSameServer, type ServerReport } from './server-facts.ts'
@@ -49,6 +50,7 @@ export class ReconnectingConnection {
   private attempt = newAttempt()
   private lastError: unknown
   private failedTarget: Target | undefined
+  private isRetired = false
   private endPause: () => void = () => {}
   private runLoop: Promise<void> = Promise.resolve()
   /** The server's report from the last handshake. */
@@ -73,7 +75,7 @@ export class ReconnectingConnection {
 
   /** Resolves or rejects with the current or next connection attempt. The first call starts connecting. */
   nextAttempt(): Promise<void> {
-    if (this.state === 'closed') return Promise.reject(closed(`Redis at ${this.server}`))
+    if (this.state === 'closed') return Promise.reject(this.closedError())
     if (this.isReady) return Promise.resolve()
     if (this.state === 'idle') this.runLoop = this.reconnectLoop()
     return this.attempt.outcome
@@ -85,7 +87,7 @@ export class ReconnectingConnection {
   }
 
   send(name: string, args: readonly RedisArgument[], timeoutMs?: number): Promise<RedisReply> {
-    if (this.state === 'closed') return Promise.reject(closed(`Redis at ${this.server}`))
+    if (this.state === 'closed') return Promise.reject(this.closedError())
     if (this.state !== 'ready' || this.connection === undefined) {
       return Promise.reject(notConnected(this.server, this.lastError))
     }
@@ -102,12 +104,23 @@ export class ReconnectingConnection {
   /** Closes the socket and rejects the commands in flight. Resolves when the socket has closed. */
   async close(): Promise<void> {
     this.state = 'closed'
-    this.attempt.fail(closed(`Redis at ${this.server}`))
+    this.attempt.fail(this.closedError())
     // @guard redis-close-drops-socket
     this.connection?.drop()
     // @guard redis-close-ends-backoff
     this.endPause()
     await this.runLoop
+  }
+
+  /** Closes the connection to a server that is no longer a primary. Waiting calls can be retried on another server. */
+  retire(): Promise<void> {
+    this.isRetired = true
+    return this.close()
+  }
+
+  private closedError(): HoldfastError {
+    if (this.isRetired) return notConnected(this.server, new Error('it is no longer a primary'))
+    return closed(`Redis at ${this.server}`)
   }
 
   private async reconnectLoop(): Promise<void> {
