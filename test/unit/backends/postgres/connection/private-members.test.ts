@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { connect } from 'holdfast'
 import { Client, Pool, type PoolClient, Query, types } from 'pg'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { bytesReadBy, dropConnection } from '#dist/src/backends/postgres/connection/driver-socket.js'
+import { bytesReadBy, dropConnection, resetConnection } from '#dist/src/backends/postgres/connection/driver-socket.js'
 import {
   canPipeline,
   canReadBinary,
@@ -63,6 +63,18 @@ test('closes a client without a socket', async () => {
   expect(bytesReadBy(client)).toBe(0)
   dropConnection(client)
   await once(client, 'end')
+})
+
+test('leaves a client without a socket to be closed as usual after a timeout', async () => {
+  const client = without(await connected(), 'connection')
+  resetConnection(client)
+  expect((await client.query('SELECT 1')).rowCount).toBe(1)
+})
+
+test("sends a step's keep-alives one at a time through a client without a socket", async () => {
+  const client = await connected()
+  expect(adaptPg(client)).toMatchObject({ acceptsScripts: true })
+  expect(adaptPg(without(client, 'connection'))).toMatchObject({ acceptsScripts: false })
 })
 
 test('sends no query behind another without readyForQuery', async () => {
