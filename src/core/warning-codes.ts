@@ -762,7 +762,7 @@ export const WARNINGS = {
     action: 'checkWork',
     meaning: 'The server restarted or failed over, and its settings do not protect the latest writes',
     advice:
-      'Enqueue the missing jobs again. Configure [Redis](../operations/redis.md#outages-and-failover) or [PostgreSQL](../operations/postgres.md#hot-standbys)',
+      'Enqueue the missing jobs again. Configure [Redis](../operations/redis.md#outages-and-failover) or [PostgreSQL](../operations/postgres.md#failover)',
     repeat: RATE_LIMITED,
   },
 } satisfies Record<
