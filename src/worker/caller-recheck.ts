@@ -3,15 +3,19 @@
  * never polls, so it would wait for ever if the store had lost its sub-jobs or the signal that resumes it.
  */
 import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
+import { delay } from '../core/clock.ts'
 import { DEFAULTS } from '../core/options/config.ts'
 import { warnOfError } from '../core/telemetry.ts'
 import type { Engine } from './engine.ts'
 
 /** A call that began on the old server can still store its checkpoint on the new one. */
 const DELAY_MS = DEFAULTS.callDeadlineMs
+/** The check reads the whole backlog of a store that has just recovered, so it pauses for 95 % of its time. */
+const PAUSE_FACTOR = 19
 
 /** The check stays due in the other workers, in case one of them takes the lock over. */
-export function recheckCallers({ backend, clock, warn, advanceGroups }: Engine, { fleet }: ServiceHost): WorkerService {
+export function recheckCallers(engine: Engine, { fleet }: ServiceHost): WorkerService {
+  const { backend, clock, timers, warn, advanceGroups } = engine
   let dueAt = Number.POSITIVE_INFINITY
   let isChecking = false
   let stopListening: (() => void) | null = null
@@ -22,7 +26,12 @@ export function recheckCallers({ backend, clock, warn, advanceGroups }: Engine, 
     dueAt = Number.POSITIVE_INFINITY
     isChecking = true
     try {
-      await advanceGroups(() => stopListening !== null)
+      let pageStartedAt = clock.monotonic()
+      for await (const _ of advanceGroups()) {
+        await delay(PAUSE_FACTOR * (clock.monotonic() - pageStartedAt), timers, true)
+        if (stopListening === null) break
+        pageStartedAt = clock.monotonic()
+      }
     } catch (error) {
       schedule()
       if (stopListening !== null) warnOfError(warn, error, 'could not check the callers of sub-jobs, and will retry')

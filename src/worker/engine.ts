@@ -108,8 +108,8 @@ export interface Engine extends ActorServices {
   readonly dependencyResolver: DependencyResolver
   readonly lateHooks: LateHookService
   readonly subJobs: AttemptEnvironment['subJobs']
-  /** Resumes each caller whose sub-jobs have finished or are missing. Stops early if `isWanted` returns false. */
-  readonly advanceGroups: (isWanted: () => boolean) => Promise<void>
+  /** Resumes each caller whose sub-jobs have finished or are missing. Yields after each page of jobs. */
+  readonly advanceGroups: () => AsyncIterable<void>
   readonly callbackUrls: AttemptEnvironment['callbackUrls']
   readonly eventService: AttemptEnvironment['eventService']
   readonly parents: AttemptEnvironment['parents']

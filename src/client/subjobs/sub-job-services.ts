@@ -21,8 +21,8 @@ export interface SubJobs {
   readonly tree: SubJobTree
   /** Signals the caller that the group has finished. */
   readonly resumeCaller: (group: Group) => Promise<unknown>
-  /** Checks every group that a caller is waiting for, for as long as `isWanted` returns true. */
-  readonly advanceGroups: (isWanted: () => boolean) => Promise<void>
+  /** Checks every group that a caller is waiting for, one page of jobs at a time. */
+  readonly advanceGroups: () => AsyncIterable<void>
 }
 
 export function createSubJobs(context: SubJobsContext): SubJobs {
@@ -44,10 +44,10 @@ export function createSubJobs(context: SubJobsContext): SubJobs {
     triggers: { subjob: groups.subjob, caller: groups.caller },
     tree,
     resumeCaller: (group) => store.resumeCaller(group, undefined),
-    async advanceGroups(isWanted) {
+    async *advanceGroups() {
       for await (const page of waitingGroups(context.backend)) {
-        if (!isWanted()) return
         await Promise.all(page.map((group) => groups.advance(group)))
+        yield
       }
     },
   }

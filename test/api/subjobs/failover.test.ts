@@ -15,10 +15,12 @@ const handlers = [
 async function callerOnLosingStore(isLost: (type: string, request: string) => boolean) {
   const other = virtualClient(() => ({})).store
   const listeners = new Set<() => Promise<void>>()
-  const faults = { isLosing: true, failingLists: 0, lists: 0 }
-  const { world, client } = virtualClient((store) => ({
+  const faults = { isLosing: true, failingLists: 0, lists: 0, listMs: 0 }
+  const { world, process, client } = virtualClient((store) => ({
     call(type, request) {
       if (type === 'job.list' && faults.lists++ < faults.failingLists) return Promise.reject(new Error('no list'))
+      if (type === 'job.list' && faults.listMs > 0)
+        return new Promise((resolve) => process.set(() => resolve(store.call(type, request)), faults.listMs))
       return (faults.isLosing && isLost(type, JSON.stringify(request)) ? other : store).call(type, request)
     },
     onChange(listener) {
@@ -40,7 +42,9 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
     return run(client.get(id))
   }
   const resume = () => run(client.replay(id, { resume: true }).then((replay) => client.result(replay.id)))
-  return { failOver, resume, faults }
+  const addBacklog = (count: number) =>
+    run(Promise.all(Array.from({ length: count }, () => client.enqueue('unhandled', null, { queue: 'backlog' }))))
+  return { failOver, resume, addBacklog, faults }
 }
 
 const isSignal = (type: string): boolean => type === 'job.signal'
@@ -69,4 +73,15 @@ it('checks once per failover, however many workers run', async () => {
   const before = faults.lists
   await failOver()
   expect(faults.lists - before).toBe(1)
+})
+
+it('leaves most of the time of a slow store to the workers', async () => {
+  const { failOver, addBacklog, faults } = await callerOnLosingStore(isSignal)
+  await addBacklog(2_000)
+  const before = faults.lists
+  faults.listMs = 1_000
+  await failOver()
+  // Each of the 21 pages takes a second, so a check without pauses would read them all in this minute.
+  expect(faults.lists - before).toBeGreaterThan(1)
+  expect(faults.lists - before).toBeLessThan(6)
 })
