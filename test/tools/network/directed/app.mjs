@@ -7,12 +7,11 @@
 //   blockMs         how long each handler blocks the event loop
 import { setTimeout as sleep } from 'node:timers/promises'
 import { blockEventLoop, readSettings, report, serve } from '../hosts/program.mjs'
-import { openManualPool, transactionsOn } from '../manual-pool.mjs'
+import { openManualPool, openManualTransactions } from '../manual-pool.mjs'
 
 const { entry, url, poolUrl, intervalMs, connectsByPool, worker, workMs = 0, queryMs = 0, blockMs = 0 } = readSettings()
 const { connect, defineJob, handle } = await import(entry)
-const pool = poolUrl && openManualPool(poolUrl)
-const hf = await connect(connectsByPool ? pool : url, { topics: { ordered: { partitions: 1 } } })
+const hf = await connect(connectsByPool ? openManualPool(poolUrl) : url, { topics: { ordered: { partitions: 1 } } })
 const jobs = {
   mail: defineJob('mail'),
   tick: defineJob('tick', { queue: 'tick' }),
@@ -37,7 +36,11 @@ const book = (_, ctx) =>
 if (worker) {
   const { types = ['mail'], ...options } = worker
   const handlers = types.map((type) => handle(jobs[type], type === 'booking' ? book : work))
-  const running = await hf.worker({ handlers, ...options, ...(pool ? { transaction: transactionsOn(pool) } : {}) })
+  const running = await hf.worker({
+    handlers,
+    ...options,
+    ...(poolUrl ? { transaction: openManualTransactions(poolUrl) } : {}),
+  })
   running.on('completed', ({ jobId, type }) => report('completed', { id: jobId, type }))
 }
 

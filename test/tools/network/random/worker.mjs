@@ -2,7 +2,7 @@
 import { recordingHandlers } from '../../stress/handlers.mjs'
 import { CONNECT_OPTIONS } from '../../stress/workload.mjs'
 import { blockEventLoop, readSettings, report, serve } from '../hosts/program.mjs'
-import { openManualPool, transactionsOn } from '../manual-pool.mjs'
+import { openManualTransactions } from '../manual-pool.mjs'
 import { retrying } from '../retrying.mjs'
 import { defineProbe, featureHandlers } from './features.mjs'
 
@@ -13,7 +13,7 @@ serve({ block: blockEventLoop })
 const hf = await retrying(() => holdfast.connect(url, CONNECT_OPTIONS))
 const [backlog, features] = [recordingHandlers(holdfast, { folder, jobs: 0 }), featureHandlers(holdfast, folder)]
 features.handlers.push(holdfast.handle(defineProbe(holdfast, name), () => {}))
-const transactions = poolUrl ? { transaction: transactionsOn(openManualPool(poolUrl)) } : {}
+const transactions = poolUrl ? { transaction: openManualTransactions(poolUrl) } : {}
 for (const { handlers, onCompleted } of [backlog, features]) {
   const worker = await retrying(() => hf.worker({ handlers, concurrency: 8, lease: '10s', ...transactions }))
   worker.on('completed', onCompleted)
