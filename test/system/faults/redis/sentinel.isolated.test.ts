@@ -36,11 +36,10 @@ const connectionsTo = async (server: RedisServer): Promise<string[]> => namesIn(
 const blockingCommand = ({ port }: RedisServer, ...args: string[]): string =>
   execFileSync('redis-cli', ['-h', '127.0.0.1', '-p', String(port), ...args], { encoding: 'utf8' })
 
-/** Blocks the event loop until `isOver` returns true. No test timeout can interrupt that, so it has its own. */
+/** Blocks the event loop until `isOver` returns true. No test timeout can interrupt that, so it limits its checks. */
 function blockAtMost(isOver: () => boolean): void {
-  const deadline = performance.now() + 25_000
-  while (!isOver()) {
-    if (performance.now() > deadline) throw new Error(`still false: ${isOver}`)
+  for (let checks = 1; !isOver(); checks += 1) {
+    if (checks === 250) throw new Error(`still false: ${isOver}`)
     block(100)
   }
 }
@@ -95,11 +94,11 @@ describe('a planned failover', () => {
     const { group, next, failOver, url } = await startGroup()
     const hf = await stage.client(url)
     await hf.enqueue(task, 'before')
-    const blockedAt = performance.now()
+    block(2_000)
     failOver()
     const isKnownTo = (sentinel: RedisServer) =>
       blockingCommand(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', group.name).includes(`\n${next.port}\n`)
-    blockAtMost(() => group.sentinels.every(isKnownTo) && performance.now() - blockedAt > 2_000)
+    blockAtMost(() => group.sentinels.every(isKnownTo))
     const { id } = await hf.enqueue(task, 'after')
     expect(await (await stage.client(next.url)).get(id)).not.toBeNull()
   })
