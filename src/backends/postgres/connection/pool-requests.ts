@@ -2,6 +2,9 @@
  * Limits Holdfast's unanswered requests for a connection of the application's pool. `pg` cannot withdraw a request, and
  * one that is connecting to a vanished server keeps its place in the pool long after Holdfast has given up on it.
  * Further requests therefore wait here, where they can be withdrawn, and one place remains for the application.
+ *
+ * The limit would starve Holdfast in a pool that is merely busy. A connection that is returned intact shows that the pool
+ * works, so all waiting requests then join its queue.
  */
 import type { Pool, PoolClient } from 'pg'
 
@@ -11,7 +14,8 @@ export class PoolRequests {
   /** All stores that use a pool share its limit. */
   private static readonly byPool = new WeakMap<Pool, PoolRequests>()
   private readonly waiting = new Set<OnConnection>()
-  private unanswered = 0
+  private readonly unanswered = new Set<OnConnection>()
+  private readonly abandoned = new Set<OnConnection>()
   private isWatchingReleases = false
 
   private constructor(private readonly pool: Pool) {}
@@ -27,21 +31,23 @@ export class PoolRequests {
     this.sendWaiting()
   }
 
-  /** Does nothing if the pool already has the request. */
+  /** If the pool already has the request, it still answers. */
   withdraw(onConnection: OnConnection): void {
     this.waiting.delete(onConnection)
+    if (this.unanswered.has(onConnection)) this.abandoned.add(onConnection)
     this.watchReleases()
   }
 
   /** A request that an idle connection will answer opens no connection, so it needs no place. */
   private get hasRoom(): boolean {
     const { options, idleCount, waitingCount } = this.pool
-    return this.unanswered === 0 || !(this.unanswered >= options.max - 1) || idleCount > waitingCount
+    const { size } = this.unanswered
+    return size === 0 || !(size >= options.max - 1) || idleCount > waitingCount
   }
 
-  private sendWaiting(): void {
+  private sendWaiting(isPoolWorking = false): void {
     for (const onConnection of this.waiting) {
-      if (!this.hasRoom) break
+      if (!isPoolWorking && !this.hasRoom) break
       this.waiting.delete(onConnection)
       this.send(onConnection)
     }
@@ -49,14 +55,17 @@ export class PoolRequests {
   }
 
   /** The pool calls back in the middle of its own bookkeeping. */
-  private readonly sendWaitingSoon = (): void => {
-    if (this.waiting.size > 0) queueMicrotask(() => this.sendWaiting())
+  private sendWaitingSoon(isPoolWorking = false): void {
+    if (this.waiting.size > 0) queueMicrotask(() => this.sendWaiting(isPoolWorking))
   }
 
+  private readonly onRelease = (error: unknown): void => this.sendWaitingSoon(!error && this.abandoned.size === 0)
+
   private send(onConnection: OnConnection): void {
-    this.unanswered += 1
+    this.unanswered.add(onConnection)
     const answer: OnConnection = (error, client) => {
-      this.unanswered -= 1
+      this.unanswered.delete(onConnection)
+      this.abandoned.delete(onConnection)
       this.sendWaitingSoon()
       onConnection(error, client)
     }
@@ -73,7 +82,7 @@ export class PoolRequests {
     const hasWaiting = this.waiting.size > 0
     if (hasWaiting === this.isWatchingReleases) return
     this.isWatchingReleases = hasWaiting
-    if (hasWaiting) this.pool.on('release', this.sendWaitingSoon)
-    else this.pool.removeListener('release', this.sendWaitingSoon)
+    if (hasWaiting) this.pool.on('release', this.onRelease)
+    else this.pool.removeListener('release', this.onRelease)
   }
 }

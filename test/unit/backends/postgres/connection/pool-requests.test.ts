@@ -1,7 +1,7 @@
 /** Tests that Holdfast's requests leave a place in an application's pool that has no connect timeout. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { within } from '../../../../support/event.ts'
+import { eventually, within } from '../../../../support/event.ts'
 import { failureOf } from '../../../../support/failure-of.ts'
 import { locationOfPool } from '../../../../support/port.ts'
 import { open, statement } from '../../../../support/postgres/opening.ts'
@@ -56,4 +56,20 @@ it.each([1, 2, 10])('serves more concurrent calls than a pool of %i has places',
   onTestFinished(() => pool.end())
   const db = await open(locationOfPool(pool), { limits: { connectMs: 60_000 } })
   expect(await thirty(() => db.query(ONE, []))).toHaveLength(30)
+})
+
+it("queues all its requests in a busy pool that works, ahead of the application's later ones", async () => {
+  const pool = new Pool({ connectionString: server.url, max: 2 })
+  onTestFinished(() => pool.end())
+  const db = await open(locationOfPool(pool), { limits: { connectMs: 60_000 } })
+  const [first, second] = [await pool.connect(), await pool.connect()]
+  const earlier = pool.connect()
+  const replies = thirty(() => db.query(ONE, []))
+  await eventually(() => pool.waitingCount === 2, "Holdfast's first request")
+  first.release()
+  const third = await earlier
+  await eventually((see) => see(pool.waitingCount) === 30, 'all requests')
+  second.release()
+  third.release()
+  expect(await replies).toHaveLength(30)
 })
