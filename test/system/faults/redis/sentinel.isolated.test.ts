@@ -193,6 +193,14 @@ describe('Sentinels that disagree', () => {
     expect(await connectionIds(next)).toEqual(ids)
   })
 
+  it('connects although one Sentinel has a higher epoch for a server that is gone', async () => {
+    const primary = await stage.server()
+    const config = ['sentinel down-after-milliseconds main 100']
+    const leftOver = await sentinelOf({ port: await freePort() }, 3, { config })
+    const url = urlOf([leftOver, await sentinelOf(primary, 0), await sentinelOf(primary, 0)])
+    await expectStoredOn(primary, await stage.client(url))
+  })
+
   it('follows Sentinels that were rebuilt with a lower epoch and another primary', async () => {
     const [old, next] = await Promise.all([stage.server(), stage.server()])
     const sentinel = await stage.proxy(await sentinelOf(old, 5))
@@ -223,6 +231,29 @@ describe('the connection to a Sentinel', () => {
     await expectEventually(() => sentinel.connections).toBe(1)
     await hf.close()
     await expectEventually(() => sentinel.connections).toBe(0)
+  })
+
+  it.each(['monitors nothing', 'names a dead primary'])(
+    'tries another Sentinel behind a load balancer if one %s',
+    async (fault) => {
+      const primary = await stage.server()
+      const [useless, good] = [await sentinelOf({ port: await freePort() }, 0), await sentinelOf(primary, 0)]
+      if (fault === 'monitors nothing') await useless.command('SENTINEL', 'REMOVE', 'main')
+      const balancer = await stage.proxy(useless)
+      const connecting = stage.client(urlOf([balancer]), { callDeadline: '4s' })
+      await eventually(() => balancer.counters.replies > 0, 'the first answer')
+      balancer.retarget(good)
+      await expectStoredOn(primary, await connecting)
+    },
+  )
+
+  it('hears of a failover from another Sentinel behind a load balancer', async () => {
+    const [old, next] = await Promise.all([stage.server(), stage.server()])
+    const balancer = await stage.proxy(await sentinelOf(old, 0))
+    const hf = await stage.client(urlOf([balancer]))
+    balancer.retarget(await sentinelOf(next, 1))
+    await expectEventually(() => connectionsTo(old)).toEqual([])
+    await expectStoredOn(next, hf)
   })
 
   it('follows a failover with a user who may only ask for the address', async () => {

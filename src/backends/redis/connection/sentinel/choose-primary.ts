@@ -10,6 +10,8 @@ export const NO_EPOCH = -1
 /** The primary according to one Sentinel. */
 export interface Answer extends Endpoint {
   readonly epoch: number
+  /** True if the Sentinel itself cannot reach this server. */
+  readonly isDown: boolean
 }
 
 /** The last answer of each configured Sentinel, or null if it did not answer. */
@@ -26,7 +28,7 @@ export const hasMajority = (server: Endpoint, answers: Answers): boolean =>
 
 /** Returns the primary to use from now on. It is null only if `current` is null and no Sentinel has answered. */
 export function choosePrimary(current: Answer | null, answers: Answers, state: ConnectionState): Answer | null {
-  const received = answers.filter((answer) => answer !== null)
+  const received = answers.filter((answer) => answer !== null).filter((answer) => !isLeftOver(answer, answers))
   const epoch = Math.max(...received.map((answer) => answer.epoch))
   const newest = received.filter((answer) => answer.epoch === epoch)
   const [first] = newest
@@ -35,6 +37,8 @@ export function choosePrimary(current: Answer | null, answers: Answers, state: C
   const agreed = epoch === NO_EPOCH ? newest.find((answer) => hasMajority(answer, answers)) : undefined
   if (agreed !== undefined) return agreed
   if (current === null || epoch > current.epoch) return first
+  // An operator has pointed all Sentinels at another primary. One address alone may be a load balancer.
+  if (answers.length > 1 && answers.every((answer) => answer !== null && isSameAddress(answer, first))) return first
   const same = newest.find((answer) => isSameAddress(answer, current))
   if (epoch < current.epoch) {
     // Sentinels that restart without their configuration file count from 0 again. A minority is only behind.
@@ -46,6 +50,13 @@ export function choosePrimary(current: Answer | null, answers: Answers, state: C
   if (state === 'failed') return nextAddress(newest, current) ?? current
   return state === 'lost' && epoch !== NO_EPOCH ? (same ?? first) : current
 }
+
+/** A Sentinel that missed a rebuild of the others can keep a higher epoch, for a server that no longer exists. */
+const isLeftOver = (answer: Answer, answers: Answers): boolean =>
+  answer.isDown &&
+  answers.some(
+    (other) => other !== null && !other.isDown && hasMajority(other, answers) && !isSameAddress(other, answer),
+  )
 
 /** Returns the answer whose address follows that of `current`, so that repeated failures try every address. */
 function nextAddress(answers: readonly Answer[], current: Answer): Answer | undefined {

@@ -21,6 +21,8 @@ const POLL_MS = 1_000
 const STALE_MS = 1_500
 /** How long a check of all Sentinels waits for slow ones, as a fraction of the call timeout. Late answers still count. */
 const CHECK_SHARE = 1 / 4
+/** A single address is often a load balancer, so new connections are the only way to hear the other Sentinels. */
+const SINGLE_ADDRESS_REQUESTS = 5
 
 export class SentinelWatch {
   /** For the connection that runs scripts. It opens only after a check of all Sentinels. */
@@ -46,7 +48,8 @@ export class SentinelWatch {
     const { endpoints, driver } = location
     const isPolling = !wiring.isMostlyIdle
     this.server = `${driver.name} (by Sentinel ${endpoints.map(addressOf).join(', ')})`
-    this.sentinels = endpoints.map((endpoint) => new Sentinel(endpoint, location, wiring, isPolling))
+    const pollsPerConnection = endpoints.length === 1 ? SINGLE_ADDRESS_REQUESTS : Number.POSITIVE_INFINITY
+    this.sentinels = endpoints.map((each) => new Sentinel(each, location, wiring, isPolling ? pollsPerConnection : 1))
     this.answers = endpoints.map(() => null)
     this.checked = { server: this.server, locate: (failed) => this.lookUp(failed) }
     this.unchecked = { server: this.server, locate: async () => this.target() }
@@ -76,6 +79,7 @@ export class SentinelWatch {
   }
 
   private async lookUp(failed: Target | undefined): Promise<Target> {
+    if (failed !== undefined) for (const sentinel of this.sentinels) sentinel.disconnect()
     await this.askAll()
     // A client that reaches no Sentinel may be cut off together with a replaced primary.
     if (this.answers.every((answer) => answer === null)) throw this.noAnswer()

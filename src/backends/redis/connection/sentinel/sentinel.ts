@@ -13,14 +13,14 @@ export class Sentinel {
   private connection: Connection | undefined
   private opening: Promise<void> | undefined
   private requestsInFlight = 0
+  private requestsLeft = 0
   private isClosed = false
 
-  /** Without `isKeptOpen`, the connection is closed whenever no request is in flight. */
   constructor(
     endpoint: Endpoint,
     { driver }: RedisLocation,
     private readonly wiring: Wiring,
-    private readonly isKeptOpen: boolean,
+    private readonly requestsPerConnection: number,
   ) {
     const { sentinelUsername: username, sentinelPassword: password, sentinelTLS: tls, family } = driver
     this.primaryName = driver.name ?? ''
@@ -38,20 +38,28 @@ export class Sentinel {
     this.requestsInFlight += 1
     try {
       const connection = await this.connect()
+      this.requestsLeft -= 1
       // MASTER shows the old address until a failover has ended, but already the new epoch. The address therefore comes
       // from the second command. In this order, an old address never gets a new epoch.
-      const [epoch, address] = await Promise.all([
-        connection.send('SENTINEL', ['MASTER', this.primaryName]).then(readEpoch, noEpochIfRefused),
+      const [state, address] = await Promise.all([
+        connection.send('SENTINEL', ['MASTER', this.primaryName]).catch(nullIfRefused),
         connection.send('SENTINEL', ['GET-MASTER-ADDR-BY-NAME', this.primaryName]),
       ])
       if (!Array.isArray(address)) throw new Error(`${this.target.server} monitors no primary with this name`)
-      return { host: String(address[0]), port: Number(String(address[1])), epoch }
+      return answerOf(String(address[0]), String(address[1]), readFields(state))
     } catch (error) {
+      this.requestsLeft = 0
       throw this.withoutAdvice(error)
     } finally {
       this.requestsInFlight -= 1
-      if (!this.isKeptOpen && this.requestsInFlight === 0) this.connection?.drop()
+      if (this.requestsLeft <= 0) this.disconnect()
     }
+  }
+
+  /** Closes the connection once it is idle. Behind a load balancer, the next one can reach a better Sentinel. */
+  disconnect(): void {
+    this.requestsLeft = 0
+    if (this.requestsInFlight === 0) this.connection?.drop()
   }
 
   async close(): Promise<void> {
@@ -64,6 +72,7 @@ export class Sentinel {
     if (this.isClosed) throw closed(this.target.server)
     if (this.connection === undefined || (this.opening === undefined && !this.connection.isOpen)) {
       this.connection = new Connection(this.target, this.wiring)
+      this.requestsLeft = this.requestsPerConnection
       this.opening = this.connection.openWithoutHandshake().finally(() => {
         this.opening = undefined
       })
@@ -80,15 +89,21 @@ export class Sentinel {
   }
 }
 
-function readEpoch(reply: RedisReply): number {
-  const fields = Array.isArray(reply) ? reply.map(String) : []
-  const index = fields.findIndex((name, position) => position % 2 === 0 && name === 'config-epoch')
-  const epoch = index === -1 ? Number.NaN : Number(fields[index + 1])
-  return Number.isInteger(epoch) ? epoch : NO_EPOCH
+/** `state` has the fields of MASTER, which can still describe the previous primary. */
+function answerOf(host: string, port: string, state: ReadonlyMap<string, string>): Answer {
+  const epoch = Number(state.get('config-epoch'))
+  const isAboutHost = state.get('ip') === host && state.get('port') === port
+  const isDown = isAboutHost && state.get('flags')?.includes('s_down') === true
+  return { host, port: Number(port), epoch: Number.isInteger(epoch) ? epoch : NO_EPOCH, isDown }
+}
+
+function readFields(reply: RedisReply): ReadonlyMap<string, string> {
+  const words = Array.isArray(reply) ? reply.map(String) : []
+  return new Map(words.flatMap((name, index) => (index % 2 === 0 ? [[name, words[index + 1] ?? '']] : [])))
 }
 
 /** A Sentinel user may be allowed to ask only for the address. */
-function noEpochIfRefused(error: unknown): number {
+function nullIfRefused(error: unknown): null {
   if (replyWordOf(error) === undefined) throw error
-  return NO_EPOCH
+  return null
 }

@@ -6,9 +6,9 @@ import {
   NO_EPOCH,
 } from '#dist/src/backends/redis/connection/sentinel/choose-primary.js'
 
-/** `a1` is host `a` at epoch 1, `a?` is host `a` without an epoch, and `-` is no answer. */
-const answerOf = ([host = '', epoch]: string) =>
-  host === '-' ? null : { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch) }
+/** `a1` is host `a` at epoch 1, `a?` is host `a` without an epoch, `a1!` is down, and `-` is no answer. */
+const answerOf = ([host = '', epoch, down]: string) =>
+  host === '-' ? null : { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch), isDown: down === '!' }
 
 test.each<[string, string, string, ConnectionState, string]>([
   ['finds no primary without an answer', '-', '- - -', 'lost', '-'],
@@ -21,12 +21,17 @@ test.each<[string, string, string, ConnectionState, string]>([
   ['keeps trying a failed primary if a minority is behind', 'b1', '- - a0', 'failed', 'b1'],
   ['keeps trying a failed primary that one Sentinel still names', 'b1', 'b1 a0 a0', 'failed', 'b1'],
   ['leaves a failed primary if a majority has lost its epochs', 'b5', 'c0 c0 -', 'failed', 'c0'],
-  ['adopts the lower epoch that a majority gives the same primary', 'b5', 'b0 b0 b0', 'open', 'b0'],
-  ['keeps a connection if the same epoch has another address', 'a0', 'b0 b0 b0', 'open', 'a0'],
-  ['reconnects to another address of the same epoch if its own is gone', 'a0', 'b0 b0 b0', 'lost', 'b0'],
+  ['adopts the lower epoch that a majority gives the same primary', 'b5', 'b0 b0 -', 'open', 'b0'],
+  ['keeps a connection if the same epoch has another address', 'a0', 'b0 b0 -', 'open', 'a0'],
+  ['follows all Sentinels to another primary at the same epoch', 'a0', 'b0 b0 b0', 'open', 'b0'],
+  ['follows all Sentinels to another primary at a lower epoch', 'a5', 'b0 b0', 'open', 'b0'],
+  ['stays if its only Sentinel address reports a lower epoch', 'b1', 'a0', 'open', 'b1'],
+  ['reconnects to another address of the same epoch if its own is gone', 'a0', 'b0 b0 -', 'lost', 'b0'],
   ['reconnects to its own address while a Sentinel names it', 'a0', 'b0 a0 b0', 'lost', 'a0'],
   ['tries the next address of the same epoch after a failure', 'b0', 'a0 b0 c0', 'failed', 'c0'],
   ['tries the first address again after the last', 'c0', 'a0 b0 c0', 'failed', 'a0'],
+  ['ignores a higher epoch whose server is down, if a majority names another', '-', 'a3! b0 b0', 'lost', 'b0'],
+  ['keeps a higher epoch whose server is down against a minority', 'a3', 'a3! b0 -', 'failed', 'a3!'],
   ['follows a majority without epochs', 'a?', 'a? b? b?', 'open', 'b?'],
   ['ignores a minority without epochs', 'b?', 'a? - -', 'lost', 'b?'],
   ['leaves a failed primary for a minority without epochs', 'a?', 'b? - -', 'failed', 'b?'],
