@@ -24,8 +24,8 @@ function seededCase(setup, seed) {
 
 export const casesOf = (seeds) => [
   ...seeds.flatMap((seed) => SEEDED_SETUPS.map((setup) => seededCase(setup, seed))),
-  ...Object.entries(FIXED_PLANS).flatMap(([name, { setups, faults }]) =>
-    setups.map((setup) => ({ name, setup, faults, run: (scene) => runPlan(scene, faults) })),
+  ...Object.entries(FIXED_PLANS).flatMap(([name, { setups, faults, storeOptions }]) =>
+    setups.map((setup) => ({ name, setup, faults, storeOptions, run: (scene) => runPlan(scene, faults) })),
   ),
   ...Object.entries(DIRECTED_CASES).flatMap(([name, { setups, run }]) => setups.map((setup) => ({ name, setup, run }))),
 ]

@@ -9,7 +9,15 @@ const [INSIDE, AFTER] = [
 ]
 const PLAIN = 120
 
-const stored = (queue: string, id = queue, more = {}) => ({ id, queue, type: queue, state: 'completed', ...more })
+const stored = (queue: string, id = queue, more = {}) => ({
+  id,
+  queue,
+  type: queue,
+  state: 'completed',
+  createdAt: 0,
+  finishedAt: 10,
+  ...more,
+})
 const accepted = (kind: string, number: number, when = AFTER) => ({ kind, number, id: kind, producer: 'p', ...when })
 
 /** The records of a run without a fault, with one job of each kind. */
@@ -36,7 +44,7 @@ const cleanRun = () => ({
 })
 type Run = ReturnType<typeof cleanRun>
 
-function brokenRules(change: (run: Run) => unknown, window: typeof WINDOW | null = WINDOW): string[] {
+function brokenRules(change: (run: Run) => unknown, window: object | null = WINDOW): string[] {
   const run = cleanRun()
   change(run)
   return judge(run, window).broken.map(({ rule }) => rule)
@@ -68,4 +76,25 @@ test.each<[string, string, (run: Run) => unknown]>([
   ['a transaction that committed twice', 'transactions', (run) => run.ledger.push({ number: 0 })],
 ])('reports %s', (_, rule, change) => {
   expect(brokenRules(change)).toEqual([rule])
+})
+
+/** Moves the enqueue of one kind of job into the window. */
+const expose = (run: Run, kind: string) => Object.assign(run.accepted.find((each) => each.kind === kind) ?? {}, INSIDE)
+
+test.each<[string, string, string, (run: Run) => unknown]>([
+  ['a lost relay', 'cart', 'entities', (run) => run.entities[0]?.audit.pop()],
+  ['a lost sub-job', 'caller', 'subjobs', (run) => run.jobs.splice(3, 1)],
+])('excuses %s only inside the window of a Cluster', (_, kind, rule, change) => {
+  const changeInside = (run: Run) => [change(run), expose(run, kind)]
+  expect(brokenRules(changeInside, { ...WINDOW, isSharded: true })).toEqual([])
+  expect(brokenRules(change, { ...WINDOW, isSharded: true })).toEqual([rule])
+  expect(brokenRules(changeInside)).toEqual([rule])
+})
+
+test('lets a caller fail inside the window, but not stay suspended', () => {
+  const end = (run: Run, state: string) =>
+    Object.assign(run.jobs[2] ?? {}, { state, lastFailure: { code: 'INVOKE_FAILED' } })
+  expect(brokenRules((run) => [end(run, 'dlq'), expose(run, 'caller')])).toEqual([])
+  expect(brokenRules((run) => end(run, 'dlq'))).toEqual(['stuck'])
+  expect(brokenRules((run) => [end(run, 'scheduled'), expose(run, 'caller')])).toEqual(['stuck'])
 })

@@ -15,12 +15,22 @@ export function printLosses(results) {
   const keyOf = ({ setup, failover }) => `${setup} ${failover}`
   const failovers = results.filter(({ failover }) => failover)
   printTable(
-    ['Setup', 'Failover', 'Seed', 'Window', 'Accepted jobs', 'Lost', 'Completed twice', 'Ticks completed twice'],
+    [
+      'Setup',
+      'Failover',
+      'Seed',
+      'Window',
+      'Accepted jobs',
+      'Lost',
+      'Failed callers',
+      'Completed twice',
+      'Ticks completed twice',
+    ],
     failovers
       .sort((one, other) => keyOf(one).localeCompare(keyOf(other)))
-      .map(({ setup, failover, seed = '-', windowMs, accepted, lost, repeatedJobs, repeatedTicks }) => [
+      .map(({ setup, failover, seed = '-', windowMs, accepted, lost, failedCallers, repeatedJobs, repeatedTicks }) => [
         ...[setup, failover, seed, windowMs ? seconds(windowMs) : 'none'],
-        ...[accepted, lost, repeatedJobs, repeatedTicks],
+        ...[accepted, lost, failedCallers, repeatedJobs, repeatedTicks],
       ]),
   )
 }

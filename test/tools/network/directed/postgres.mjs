@@ -1,7 +1,7 @@
 // PostgreSQL's sessions, locks and pools after a host or a connection has vanished.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { now } from '../../stress/journal.mjs'
-import { dropOneWay, forgetFlows, vanish } from '../hosts/packets.mjs'
+import { forgetFlows, vanish } from '../hosts/packets.mjs'
 import { prepared, seconds } from '../wait.mjs'
 import { acceptedBy, enqueue, expect, expectWithin, hasCompleted, produce, startApp } from './scene.mjs'
 
@@ -39,10 +39,9 @@ export async function vanishedTransaction(scene) {
   return expectBookedOnce(scene, await startApp(scene, 'heir', { worker: BOOKER }), id)
 }
 
-/** The server sends no keep-alives while it waits for the acknowledgement of a reply. */
+/** The server sends no keep-alives while a reply is unacknowledged. Only the operator's send timeout ends that wait. */
 export async function vanishedDuringStatement(scene) {
-  const { app, id } = await startBooking(scene, { queryMs: 3_000 })
-  await dropOneWay(scene.store.primary, app.host)
+  const { app, id } = await startBooking(scene, { queryMs: 3_000, poolUrl: scene.store.poolUrlWithSendTimeout })
   await vanish(app.host)
   return expectBookedOnce(scene, await startApp(scene, 'heir', { worker: BOOKER }), id)
 }

@@ -31,15 +31,23 @@ const CLIENT_FAULTS = {
   },
 }
 
+async function losePrimary(store) {
+  await vanish(store.primary)
+  const vanishedAt = now()
+  await sleep(NOTICE_MS)
+  await store.replacePrimary()
+  return vanishedAt
+}
+
 /** Each failover returns the time after which the old primary has accepted no write. */
 const FAILOVERS = {
   planned: ({ store }) => store.switchOver().then(now),
-  async vanished({ store }) {
-    await vanish(store.primary)
-    const vanishedAt = now()
-    await sleep(NOTICE_MS)
-    await store.replacePrimary()
-    return vanishedAt
+  vanished: ({ store }) => losePrimary(store),
+  /** Every client keeps working at full speed on writes that the replica never gets. */
+  async lagging({ store, ms }) {
+    await partition(store.primary, store.replicas)
+    await sleep(ms)
+    return losePrimary(store)
   },
   /** The fault's clients reach only the old primary. One other worker reaches both sides, and the rest only the new. */
   async 'split-brain'({ clients, fleet, hosts, store, ms }) {

@@ -4,14 +4,18 @@ import { repeats } from '../../stress/checker.mjs'
 import { ACCOUNTS, partsOf, STEPS, SUB_JOBS } from './features.mjs'
 
 export const isFinished = ({ state }) => ['completed', 'dlq', 'cancelled'].includes(state)
+const idsOf = (accepted) => new Set(accepted.map(({ id }) => id))
 const ofKind = (survivors, wanted) => survivors.filter(({ kind }) => kind === wanted)
 const completed = (survivors, kind) => ofKind(survivors, kind).filter(({ job }) => job?.state === 'completed')
 
 /** Every stored job completes, including sub-jobs, ticks and the messages between entities. */
-function* stuck({ jobs }) {
-  for (const { id, queue, state, attempts, lastFailure } of jobs)
-    if (state !== 'completed')
+function* stuck({ jobs, lost, failedCallers }) {
+  const endedCallers = idsOf([...lost, ...failedCallers])
+  for (const { id, queue, state, attempts, lastFailure, invokedBy } of jobs) {
+    const endedWithCaller = endedCallers.has(id) || (state === 'cancelled' && endedCallers.has(invokedBy))
+    if (state !== 'completed' && !endedWithCaller)
       yield `${queue} job ${id} is ${state} after ${attempts} attempts (${lastFailure?.message ?? 'no failure'})`
+  }
 }
 
 function* missing({ survivors }) {
@@ -30,20 +34,24 @@ function* steps({ survivors, mayBeForgotten, ...journals }) {
     }
 }
 
-function* subjobs({ survivors, jobs }) {
+function* subjobs({ survivors, jobs, exposed }) {
   for (const { number, id, job } of completed(survivors, 'caller')) {
     const { length } = jobs.filter(({ invokedBy }) => invokedBy === id)
-    if (length !== SUB_JOBS) yield `caller ${number} has ${length} sub-jobs`
+    const fewest = idsOf(exposed).has(id) ? 0 : SUB_JOBS
+    if (length < fewest || length > SUB_JOBS) yield `caller ${number} has ${length} sub-jobs`
     if (!isDeepStrictEqual(job.output, partsOf(number))) yield `caller ${number} got the results ${job.output}`
   }
 }
 
 /** Each message changes its cart once and in order, and so does the message that the cart sends on. */
-function* entities({ survivors, entities: states }) {
+function* entities({ survivors, entities: states, exposed }) {
+  const mayDiffer = new Set(ofKind(exposed, 'cart').map(({ number }) => number))
+  const certain = (numbers) => numbers.filter((number) => !mayDiffer.has(number))
   for (const { key, cart, audit } of states) {
     const sent = completed(survivors, 'cart').flatMap(({ producer, number }) => (producer === key ? [number] : []))
     if (!isDeepStrictEqual(cart, sent)) yield `the cart of ${key} has [${cart}] after the messages [${sent}]`
-    if (!isDeepStrictEqual(audit, cart)) yield `the audit of ${key} has [${audit}], but its cart has [${cart}]`
+    if (!isDeepStrictEqual(certain(audit), certain(cart)))
+      yield `the audit of ${key} has [${audit}], but its cart has [${cart}]`
   }
 }
 

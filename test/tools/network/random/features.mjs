@@ -1,5 +1,4 @@
-// The jobs that a run adds to the stress workload: workflows, sub-jobs, entities, ticks and transactional steps. Each
-// part has its own queue, so a Cluster spreads one workflow over several primaries.
+// The jobs that a run adds to the stress workload: workflows, sub-jobs, entities, ticks and transactional steps.
 import { randomInt } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { now, openJournal } from '../../stress/journal.mjs'
@@ -9,12 +8,14 @@ export const SUB_JOBS = 3
 export const ACCOUNTS = 2
 /** Long enough that most faults interrupt some handler. */
 const WORK_MS = 400
+/** In a Cluster of three, these names put a sub-job and an audit on another primary than the caller and the cart. */
+const QUEUES = { child: 'parts', audit: 'audits' }
 export const TABLES = `CREATE TABLE ledger (number int);
   CREATE TABLE account AS SELECT id, 0 AS bookings FROM generate_series(0, ${ACCOUNTS - 1}) AS id`
 
 export function defineFeatures({ defineEntity, defineJob, retry }) {
   // No number of faults may dead-letter a job.
-  const optionsOf = (queue) => ({ queue, retry: retry.fixed(100, '1s'), maxCrashes: 100 })
+  const optionsOf = (name) => ({ queue: QUEUES[name] ?? name, retry: retry.fixed(100, '1s'), maxCrashes: 100 })
   const job = (name) => defineJob(name, optionsOf(name))
   const entity = (name) => defineEntity(name, { ...optionsOf(name), initial: () => [] })
   return {

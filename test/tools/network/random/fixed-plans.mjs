@@ -1,6 +1,8 @@
 // Plans for faults that a seed does not choose, or not with these durations. They run the same workload and rules.
 import { CLIENTS, WORKERS } from './plan.mjs'
 
+const LAG = [{ kind: 'lagging', atS: 6, forS: 8 }]
+
 export const FIXED_PLANS = {
   // The backlog includes topic jobs, whose partitions have lost all their owners.
   'long-partition': {
@@ -18,6 +20,11 @@ export const FIXED_PLANS = {
       { kind: 'partition', atS: 10, forS: 15, clients: ['worker1'] },
     ],
   },
+  'lagging-replica': { setups: ['sentinel', 'postgres-async'], faults: LAG },
+  // A workflow spans several primaries, and only one of them forgets its part.
+  ...Object.fromEntries(
+    [0, 1, 2].map((shard) => [`lagging-shard${shard}`, { setups: ['cluster'], faults: LAG, storeOptions: { shard } }]),
+  ),
   'name-moves': { setups: ['redis-replica'], faults: [{ kind: 'vanished', atS: 8 }] },
   'primary-becomes-replica': { setups: ['redis-replica'], faults: [{ kind: 'planned', atS: 8 }] },
   'isolated-primary': {

@@ -3,6 +3,9 @@
 // A failover that may lose writes has a window: from just before its start until the old primary accepts no more writes.
 // The store may have forgotten any enqueue or attempt that overlaps this window. Those records are removed and counted,
 // and every rule applies to the rest.
+//
+// In a Cluster, only one primary forgets. A caller or a message whose life overlaps the window is therefore *exposed*:
+// it may keep one part, and lose the part on the other primary.
 import { applyRules, check, repeats } from '../../stress/checker.mjs'
 import { KINDS } from '../../stress/workload.mjs'
 import { FEATURE_RULES } from './feature-rules.mjs'
@@ -21,6 +24,9 @@ function checkBacklog({ survivors, strays, runs, acks, takes, mayBeForgotten }) 
   return check({ numbers, stored, strays, runs: keptRuns, acks: keptAcks, takes: keptTakes })
 }
 
+/** The accepted jobs have the case's clock, and the stored jobs have the store's. */
+const lifeOf = ({ from, to, job }) => ({ from, to: to + (job ? job.finishedAt - job.createdAt : 0) })
+
 /** `window` is null if the run may lose nothing. */
 export function judge(records, window) {
   const mayBeForgotten = ({ from, to }) => window !== null && from <= window.to && to >= window.from
@@ -31,11 +37,19 @@ export function judge(records, window) {
   const strays = records.jobs
     .filter((job) => PRODUCED_QUEUES.includes(job.queue) && (!acceptedIds.has(job.id) || jobsById.get(job.id) !== job))
     .map(({ id }) => id)
-  const facts = { ...records, survivors, strays, mayBeForgotten }
+  const exposed = accepted.filter((each) => window?.isSharded && mayBeForgotten(lifeOf(each)))
+  // The call of a sub-job that the failover has lost fails its caller, on any store.
+  const failedCallers = accepted.filter(
+    (each) =>
+      each.job?.state === 'dlq' && each.job.lastFailure.code === 'INVOKE_FAILED' && mayBeForgotten(lifeOf(each)),
+  )
+  const lost = accepted.filter(({ job }) => job === undefined)
+  const facts = { ...records, survivors, strays, lost, exposed, failedCallers, mayBeForgotten }
   return {
     broken: [...checkBacklog(facts), ...applyRules(FEATURE_RULES, facts)],
     accepted: accepted.length,
-    lost: accepted.filter(({ job }) => job === undefined).length,
+    lost: lost.length,
+    failedCallers: failedCallers.length,
     repeatedJobs: [...repeats(records.acks)].length,
     repeatedTicks: [...repeats(records.ticks)].length,
   }

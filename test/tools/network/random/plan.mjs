@@ -1,11 +1,11 @@
 // Turns a seed into the faults of a run. A fault has a kind, a start, a duration and the clients that it affects.
 import { createHash } from 'node:crypto'
-import { FAILOVERS } from '../stores/setups.mjs'
 
 export const WORKERS = ['worker0', 'worker1', 'worker2']
 export const PRODUCERS = ['producer0', 'producer1']
 export const CLIENTS = [...WORKERS, ...PRODUCERS]
 
+const FAILOVERS = ['planned', 'vanished', 'split-brain']
 /** The faults start within this time, so most of them overlap another. */
 const SPAN_S = 35
 /** Shorter and longer than both a lease and the deadline of a call. */

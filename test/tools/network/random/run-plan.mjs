@@ -1,5 +1,6 @@
 // Runs the workload under the faults of one plan, waits until the fleet has recovered, and judges the records.
 import { mkdirSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { now } from '../../stress/journal.mjs'
 import { CONNECT_OPTIONS, limitsOf } from '../../stress/workload.mjs'
 import { retrying } from '../retrying.mjs'
@@ -14,6 +15,8 @@ import { listJobs, readRun } from './records.mjs'
 const FOLDER = '/run/journals'
 /** Covers the longest documented recovery: PostgreSQL notices a vanished transaction, and its job then runs again. */
 const RECOVERY_MS = 90_000
+/** The producers continue for this long after the last fault, so that damage to later jobs shows. */
+const CALM_MS = 6_000
 /** After its last job, a store can still have a message to relay. Maintenance finds it at the latest. */
 const RELAY_MS = 75_000
 
@@ -34,6 +37,7 @@ async function recover(holdfast, hf, fleet) {
   async function expect(what, check) {
     if (!(await poll(check, deadline - now(), 500))) violations.push(what)
   }
+  await sleep(CALM_MS)
   for (const producer of fleet.producers) producer.send('stop')
   for (const { host } of fleet.workers) {
     const { id } = await retrying(() => hf.enqueue(defineProbe(holdfast, host.name), null))
@@ -52,10 +56,10 @@ async function recover(holdfast, hf, fleet) {
 export async function runPlan({ entry, store, mayLoseIn }, faults) {
   const holdfast = await import(entry)
   await prepare(holdfast, store)
-  const fleet = new Fleet({ entry, url: store.url, poolUrl: store.poolUrl, folder: FOLDER })
+  const fleet = new Fleet({ entry, url: store.url, poolUrl: store.poolUrlWithSendTimeout, folder: FOLDER })
   await fleet.start()
   const failover = await applyFaults(faults, store, fleet)
-  const window = mayLoseIn.includes(failover?.kind) ? failover : null
+  const window = mayLoseIn.includes(failover?.kind) ? { ...failover, isSharded: store.isSharded } : null
 
   const hf = await retrying(() => holdfast.connect(store.url, CONNECT_OPTIONS))
   const unrecovered = await recover(holdfast, hf, fleet)

@@ -37,6 +37,8 @@ export async function openCluster({ waitReplicas, shard = 0 }) {
     url: redisUrl('+cluster', names, { waitReplicas }),
     servers,
     primary,
+    replicas: [replica],
+    isSharded: true,
     async switchOver() {
       await replica.call('CLUSTER', 'FAILOVER')
       await demoted(primary)

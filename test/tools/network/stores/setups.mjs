@@ -1,7 +1,7 @@
 // The stores that the cases run on. `open` starts the servers, and returns:
 //
 //   url, servers    the URL for clients, and every host of the store
-//   primary         the host that a failover replaces
+//   primary         the host that a failover replaces, by one of its `replicas`
 //   switchOver      runs a planned failover, until the old primary is a replica
 //   replacePrimary  resolves when a replica has replaced the unreachable primary
 //   retirePrimary   resolves when the replaced primary, which is reachable again, accepts no more writes
@@ -12,8 +12,8 @@ import { openPostgres } from './postgres.mjs'
 import { openRedis } from './redis.mjs'
 import { openSentinel } from './sentinel.mjs'
 
-export const FAILOVERS = ['planned', 'vanished', 'split-brain']
-const UNPLANNED = ['vanished', 'split-brain']
+const UNPLANNED = ['vanished', 'split-brain', 'lagging']
+const ANY = ['planned', ...UNPLANNED]
 
 const setup = (open, server, options, mayLoseIn = []) => ({
   open: (more) => open({ ...options, ...more }),
@@ -27,8 +27,8 @@ export const SETUPS = {
   redis: redis(openRedis, {}),
   'redis-tls': redis(openRedis, { hasTls: true }),
   'redis-replica': redis(openRedis, { hasReplica: true }, ['vanished']),
-  sentinel: redis(openSentinel, {}, FAILOVERS),
-  'sentinel-tls': redis(openSentinel, { hasTls: true }, FAILOVERS),
+  sentinel: redis(openSentinel, {}, ANY),
+  'sentinel-tls': redis(openSentinel, { hasTls: true }, ANY),
   // In a planned failover, the second replica still confirms writes of the old primary after the first was promoted.
   'sentinel-wait': redis(openSentinel, { waitReplicas: 1 }, ['planned']),
   cluster: redis(openCluster, {}, UNPLANNED),
