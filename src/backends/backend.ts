@@ -130,6 +130,8 @@ export interface Backend {
    * before the next claim. The listener must not reject. Returns a function that removes it.
    */
   onChange(listener: () => Promise<void>): () => void
+  /** Counts the changes that `onChange` has reported. Absent if the store has no server. */
+  serverChanges?(): number
   /**
    * Starts a lease renewal thread. Returns null if this store has none, in which case only the main loop renews leases.
    */

@@ -18,7 +18,8 @@ export function recheckCallers(engine: Engine, { fleet }: ServiceHost): WorkerSe
   const { backend, clock, timers, warn, advanceGroups } = engine
   let dueAt = Number.POSITIVE_INFINITY
   let isChecking = false
-  let stopListening: (() => void) | null = null
+  let isStopped = false
+  let changesSeen = backend.serverChanges
   const schedule = (): void => {
     dueAt = clock.monotonic() + DELAY_MS
   }
@@ -29,24 +30,25 @@ export function recheckCallers(engine: Engine, { fleet }: ServiceHost): WorkerSe
       let pageStartedAt = clock.monotonic()
       for await (const _ of advanceGroups()) {
         await delay(PAUSE_FACTOR * (clock.monotonic() - pageStartedAt), timers, true)
-        if (stopListening === null) break
+        if (isStopped) break
         pageStartedAt = clock.monotonic()
       }
     } catch (error) {
       schedule()
-      if (stopListening !== null) warnOfError(warn, error, 'could not check the callers of sub-jobs, and will retry')
+      if (!isStopped) warnOfError(warn, error, 'could not check the callers of sub-jobs, and will retry')
     }
     isChecking = false
   }
   return {
     start() {
-      stopListening = backend.backend.onChange(async () => schedule())
+      isStopped = false
     },
     stop() {
-      stopListening?.()
-      stopListening = null
+      isStopped = true
     },
     onHeartbeat(reply) {
+      if (changesSeen !== backend.serverChanges) schedule()
+      changesSeen = backend.serverChanges
       // Any lock with one holder per namespace would do, and this one belongs to the other scan of all queues.
       if (reply !== null && !isChecking && clock.monotonic() >= dueAt && fleet.locks.holds('backlog')) void check()
     },

@@ -154,6 +154,11 @@ export class BackendActor {
     this.acks = this.ackMerger()
   }
 
+  /** The number of failovers and restarts that this client has seen. */
+  get serverChanges(): number {
+    return this.backend.serverChanges?.() ?? 0
+  }
+
   private enqueueSender(
     locks?: LockOptions<Enqueue>,
     inFlightMax?: number,

@@ -351,6 +351,10 @@ export class PostgresBackend implements Backend {
     return this.parts.db.onChange(listener)
   }
 
+  serverChanges(): number {
+    return this.parts.db.facts.changes
+  }
+
   keepLeases(terms: LeaseTerms): LeaseTracking | null {
     return this.parts.leases?.keep(terms) ?? null
   }

@@ -87,6 +87,7 @@ export class RedisBackend implements Backend {
     scansBesideClaims: true,
     measuresMemory: true,
   }
+  private changeCount = 0
   private isClosed = false
 
   private constructor(private readonly parts: BackendParts) {
@@ -97,6 +98,7 @@ export class RedisBackend implements Backend {
       leaseKeeper: parts.leases === null ? 'main' : 'thread',
     })
     parts.servers.onChange(() => {
+      this.changeCount += 1
       parts.store.registry.forget()
       parts.store.streams.groups.invalidate()
       return Promise.resolve()
@@ -155,6 +157,10 @@ export class RedisBackend implements Backend {
 
   onChange(listener: () => Promise<void>): () => void {
     return this.parts.servers.onChange(listener)
+  }
+
+  serverChanges(): number {
+    return this.changeCount
   }
 
   keepLeases(terms: LeaseTerms): LeaseTracking | null {

@@ -35,14 +35,18 @@ type Answer = Found | { readonly error: NodeJS.ErrnoException }
 /** Both maps are keyed by host name and options. */
 const lastFound = new Map<string, Found>()
 const childLookups = new Map<string, { readonly answer: Promise<Answer | null>; reuseUntil: number }>()
+/** The lookups without an answer. They cannot be cancelled, and libuv's pool runs only two at a time. */
+const pendingLookups = new Set<{ readonly host: string }>()
+
+export const isLookupPending = (host: string): boolean => [...pendingLookups].some((lookup) => lookup.host === host)
 
 /** The `lookup` option for every socket to a store. The first answer wins. */
 export const lookupHost: LookupFunction = (host, options, callback) => {
   const key = JSON.stringify([host, options])
-  let isAnswered = false
+  const lookup = { host }
+  pendingLookups.add(lookup)
   const answerWith = (answer: Answer | undefined): void => {
-    if (isAnswered || answer === undefined) return
-    isAnswered = true
+    if (answer === undefined || !pendingLookups.delete(lookup)) return
     systemTimers.clear(timer)
     if ('error' in answer) {
       callback(answer.error, '')
@@ -54,7 +58,7 @@ export const lookupHost: LookupFunction = (host, options, callback) => {
   // The pool runs tasks in order. If it ran this probe, the lookup has started too, and only the DNS server is slow.
   let hasProbeRun = false
   const askChild = (): void => {
-    if (isAnswered || hasProbeRun) return
+    if (!pendingLookups.has(lookup) || hasProbeRun) return
     void lookupInChild(key, host, options).then((answer) => answerWith(answer ?? lastFound.get(key)))
   }
   // After a blocked event loop, the timer fires before the results of the pool are read.

@@ -64,14 +64,13 @@ export class ResultWaiters {
   private readonly loading = new Set<JobId>()
   private readonly idsToFetch = new Set<JobId>()
   private isFetching = false
-  /** The number of failovers and restarts that the client has seen. */
-  serverChanges = 0
 
   constructor(private readonly context: PollContext) {
     this.poller = new JobPoller(context, { ...POLL_LIMITS, read: (due) => this.poll(due) })
-    context.backend.backend.onChange(async () => {
-      this.serverChanges += 1
-    })
+  }
+
+  get serverChanges(): number {
+    return this.context.backend.serverChanges
   }
 
   /** Resolves with the job's output. Rejects as documented for `JobHandle.result`. */

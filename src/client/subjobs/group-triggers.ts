@@ -31,6 +31,8 @@ export class GroupTriggers {
   readonly #unpin: (ids: readonly JobId[]) => void
   /** Least recently used first. Only the dependency resolver's round advances a scan, one handler at a time. */
   readonly #scans = new Map<string, GroupScan>()
+  readonly #serverChanges: () => number
+  #scannedServer = 0
 
   readonly subjob: TriggerHandler = {
     fire: (triggers) => this.#forEachGroup(triggers, 'child', (group, fired) => this.#onSubJobsFinished(group, fired)),
@@ -55,20 +57,21 @@ export class GroupTriggers {
     },
   }
 
-  constructor(store: GroupStore, tree: SubJobTree, unpin: (ids: readonly JobId[]) => void) {
+  constructor(
+    store: GroupStore,
+    tree: SubJobTree,
+    unpin: (ids: readonly JobId[]) => void,
+    serverChanges: () => number,
+  ) {
     this.#store = store
     this.#tree = tree
     this.#unpin = unpin
+    this.#serverChanges = serverChanges
   }
 
   /** Checks a group without the cache, because the dependency resolver may be using the cached scan. */
   async advance(group: Group): Promise<void> {
     await this.#advance(group, new GroupScan(group), [])
-  }
-
-  /** After a failover, a job that a scan has passed may be unfinished again, and a caller may lack its signal. */
-  forgetScans(): void {
-    this.#scans.clear()
   }
 
   /** Returns the items of the groups for which `handle` returned false, or needed a locked row. */
@@ -93,6 +96,10 @@ export class GroupTriggers {
   }
 
   #cachedScan(group: Group): GroupScan {
+    // After a failover, a job that a scan has passed may be unfinished again, and a caller may lack its signal.
+    // @guard failover-clears-sub-job-scans
+    if (this.#scannedServer !== this.#serverChanges()) this.#scans.clear()
+    this.#scannedServer = this.#serverChanges()
     const scan = this.#scans.get(group.idPrefix) ?? new GroupScan(group)
     this.#scans.delete(group.idPrefix)
     this.#scans.set(group.idPrefix, scan)

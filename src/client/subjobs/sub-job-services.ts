@@ -28,9 +28,7 @@ export interface SubJobs {
 export function createSubJobs(context: SubJobsContext): SubJobs {
   const store = new GroupStore(context)
   const tree = new SubJobTree(store, context)
-  const groups = new GroupTriggers(store, tree, context.unpin)
-  // @guard failover-clears-sub-job-scans
-  context.backend.backend.onChange(async () => groups.forgetScans())
+  const groups = new GroupTriggers(store, tree, context.unpin, () => context.backend.serverChanges)
   const results = { backend: context.backend, payloadBytesMax: context.definition.payloadBytesMax }
   return {
     service: {

@@ -14,7 +14,6 @@ const handlers = [
 /** Suspends a caller. Until `failOver`, the calls for which `isLost` returns true go to another store. */
 async function callerOnLosingStore(isLost: (type: string, request: string) => boolean) {
   const other = virtualClient(() => ({})).store
-  const listeners = new Set<() => Promise<void>>()
   const faults = { isLosing: true, failingLists: 0, lists: 0, listMs: 0 }
   const { world, process, client } = virtualClient((store) => ({
     call(type, request) {
@@ -23,10 +22,7 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
         return new Promise((resolve) => process.set(() => resolve(store.call(type, request)), faults.listMs))
       return (faults.isLosing && isLost(type, JSON.stringify(request)) ? other : store).call(type, request)
     },
-    onChange(listener) {
-      listeners.add(listener)
-      return () => listeners.delete(listener)
-    },
+    serverChanges: () => (faults.isLosing ? 0 : 1),
   }))
   const run = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
   const { id } = await run(client.enqueue(whole, null))
@@ -37,7 +33,6 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
   /** Returns the caller a minute after the failover. */
   async function failOver() {
     faults.isLosing = false
-    for (const listener of listeners) void listener()
     await world.run(world.time + 60_000)
     return run(client.get(id))
   }

@@ -1,10 +1,11 @@
 /**
  * The server's TCP keep-alives. A host that vanishes closes no connection, so its sessions and their locks remain until
  * the server probes them, by default after two hours. The client's kernel answers a probe, so a busy process is safe.
- * A value that the operator has set for any of the three settings turns all of this off.
+ * A value that the operator has set for any of the three settings turns all of this off. So does the operator's
+ * `tcp_user_timeout`: once probes are sent, Linux lets it override their count, so a short outage would end a live step.
  */
 
-const NAMES = "('tcp_keepalives_idle', 'tcp_keepalives_interval', 'tcp_keepalives_count')"
+const NAMES = "('tcp_keepalives_idle', 'tcp_keepalives_interval', 'tcp_keepalives_count', 'tcp_user_timeout')"
 
 /** An aggregate over `pg_settings`, for a session that Holdfast does not change. */
 export const HAS_CONFIGURED_KEEP_ALIVE = `bool_or(name IN ${NAMES} AND source <> 'default')`

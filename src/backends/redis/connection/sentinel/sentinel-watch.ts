@@ -80,7 +80,7 @@ export class SentinelWatch {
 
   private async lookUp(failed: Target | undefined): Promise<Target> {
     if (failed !== undefined) for (const sentinel of this.sentinels) sentinel.disconnect()
-    await this.askAll()
+    await this.askAll('lookUp')
     // A client that reaches no Sentinel may be cut off together with a replaced primary.
     if (this.answers.every((answer) => answer === null)) throw this.noAnswer()
     this.choose(failed?.replaced === this.replacement.signal ? 'failed' : 'lost')
@@ -115,36 +115,46 @@ export class SentinelWatch {
   /** Returns the check that is in flight, if there is one. */
   private checkIfStale(): Promise<void> | null {
     if (this.isClosed || this.wiring.clock.monotonic() - this.askedAt < STALE_MS) return this.check
-    const check = this.askAll().then(() => {
+    const check = this.askAll('confirm').then(() => {
       if (this.check === check) this.check = null
     })
     this.check = check
     return check
   }
 
-  /** Resolves when a majority has confirmed the primary, when every request has ended, or after a short wait. */
-  private askAll(): Promise<void> {
+  /**
+   * Resolves when a majority has confirmed the primary, when every request has ended, or after a short wait. A
+   * confirmation does not wait for Sentinels whose last request failed, because they would delay every call after a pause.
+   */
+  private askAll(purpose: 'lookUp' | 'confirm'): Promise<void> {
     const { timers, clock, callTimeoutMs } = this.wiring
     this.askedAt = clock.monotonic()
     return new Promise((resolve) => {
       // After a blocked event loop, the timer fires before the answers that arrived in time are read.
       const timer = timers.set(() => timers.defer(resolve), callTimeoutMs * CHECK_SHARE)
       const received: (Answer | null)[] = this.sentinels.map(() => null)
-      let pending = received.length
+      const awaited = new Set([...received.keys()].filter((index) => purpose === 'lookUp' || this.answers[index]))
+      const isUrgent = purpose === 'lookUp' && this.answers.every((answer) => answer === null)
+      const resolveIfDone = (): void => {
+        const primary = this.primary ?? choosePrimary(null, received, 'lost')
+        if (awaited.size > 0 && (primary === null || !hasMajority(primary, received))) return
+        timers.clear(timer)
+        resolve()
+      }
       for (const index of received.keys())
-        void this.ask(index).then((answer) => {
+        void this.ask(index, isUrgent).then((answer) => {
           received[index] = answer
-          pending -= 1
-          const primary = this.primary ?? choosePrimary(null, received, 'lost')
-          if (pending > 0 && (primary === null || !hasMajority(primary, received))) return
-          timers.clear(timer)
-          resolve()
+          awaited.delete(index)
+          resolveIfDone()
         })
+      resolveIfDone()
     })
   }
 
-  private async ask(index: number): Promise<Answer | null> {
-    const answer = await this.sentinels[index]?.ask().catch((error: unknown) => {
+  private async ask(index: number, isUrgent = false): Promise<Answer | null> {
+    const sentinel = this.sentinels[index]
+    if (sentinel === undefined || (sentinel.isPaused && !isUrgent)) return null
+    const answer = await sentinel.ask().catch((error: unknown) => {
       this.lastError = error
     })
     this.answers[index] = answer ?? null

@@ -1,11 +1,16 @@
 /** Asks one Sentinel for the primary. The connection is opened on demand. */
 import { HoldfastError } from '../../../../core/errors.ts'
+import { isLookupPending } from '../../../shared/host-lookup.ts'
 import { Connection } from '../connection.ts'
 import { closed, replyWordOf } from '../errors.ts'
 import { addressOf, type Endpoint, type RedisLocation } from '../location.ts'
 import type { RedisReply } from '../servers.ts'
 import type { Target, Wiring } from '../wiring.ts'
 import { type Answer, NO_EPOCH } from './choose-primary.ts'
+
+/** The pauses after a name server did not answer. Each such lookup blocks the application's own for many seconds. */
+const LOOKUP_PAUSE_MS = 30_000
+const LOOKUP_PAUSE_MAX_MS = 600_000
 
 export class Sentinel {
   private readonly target: Target
@@ -14,10 +19,12 @@ export class Sentinel {
   private opening: Promise<void> | undefined
   private requestsInFlight = 0
   private requestsLeft = 0
+  private pausedUntil = Number.NEGATIVE_INFINITY
+  private pauseMs = LOOKUP_PAUSE_MS
   private isClosed = false
 
   constructor(
-    endpoint: Endpoint,
+    private readonly endpoint: Endpoint,
     { driver }: RedisLocation,
     private readonly wiring: Wiring,
     private readonly requestsPerConnection: number,
@@ -31,6 +38,11 @@ export class Sentinel {
       login: () => ({ username: undefined, password: undefined }),
       database: 0,
     }
+  }
+
+  /** True for a while after the Sentinel's name got no answer. It should then be asked only if no other answers. */
+  get isPaused(): boolean {
+    return this.wiring.clock.monotonic() < this.pausedUntil
   }
 
   /** Rejects if the Sentinel does not answer in time, or does not know the primary. */
@@ -73,13 +85,27 @@ export class Sentinel {
     if (this.connection === undefined || (this.opening === undefined && !this.connection.isOpen)) {
       this.connection = new Connection(this.target, this.wiring)
       this.requestsLeft = this.requestsPerConnection
-      this.opening = this.connection.openWithoutHandshake().finally(() => {
-        this.opening = undefined
-      })
+      this.opening = this.open(this.connection)
     }
     const { connection } = this
     await this.opening
     return connection
+  }
+
+  private async open(connection: Connection): Promise<void> {
+    try {
+      await connection.openWithoutHandshake()
+      this.pausedUntil = Number.NEGATIVE_INFINITY
+      this.pauseMs = LOOKUP_PAUSE_MS
+    } catch (error) {
+      if (isLookupPending(this.endpoint.host) && !this.isPaused) {
+        this.pausedUntil = this.wiring.clock.monotonic() + this.pauseMs
+        this.pauseMs = Math.min(2 * this.pauseMs, LOOKUP_PAUSE_MAX_MS)
+      }
+      throw error
+    } finally {
+      this.opening = undefined
+    }
   }
 
   /** The advice for an error reply is about the primary's URL, so it would mislead. */

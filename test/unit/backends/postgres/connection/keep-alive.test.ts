@@ -40,6 +40,11 @@ it.each(['idle', 'interval', 'count'])('sets none if the operator has set the %s
   expect(await settingsOf(db)).toEqual([{ settings: `${name}=7` }])
 })
 
+it('sets none for steps if the operator has set tcp_user_timeout, which would override their count', async () => {
+  const db = await open(server.urlOf({ parameters: { options: '-ctcp_user_timeout=10s' } }))
+  expect(db.facts.needsStepKeepAlive).toBe(false)
+})
+
 it("does not change a session of the application's pool", async () => {
   const pool = new Pool({ connectionString: server.url, max: 1 })
   onTestFinished(() => pool.end())
