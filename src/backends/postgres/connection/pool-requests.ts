@@ -59,7 +59,9 @@ export class PoolRequests {
     if (this.waiting.size > 0) queueMicrotask(() => this.sendWaiting(isPoolWorking))
   }
 
-  private readonly onRelease = (error: unknown): void => this.sendWaitingSoon(!error && this.abandoned.size === 0)
+  /** An abandoned request suggests an outage, unless the pool has a queue in which it was merely slow. */
+  private readonly onRelease = (error: unknown): void =>
+    this.sendWaitingSoon(!error && (this.abandoned.size === 0 || this.pool.waitingCount > 0))
 
   private send(onConnection: OnConnection): void {
     this.unanswered.add(onConnection)

@@ -201,6 +201,16 @@ describe('Sentinels that disagree', () => {
     await expectStoredOn(primary, await stage.client(url))
   })
 
+  it('follows a Sentinel that an operator has pointed at another primary', async () => {
+    const [old, next] = await Promise.all([stage.server(), stage.server()])
+    const sentinel = await sentinelOf(old, 5)
+    const hf = await stage.client(urlOf([sentinel]))
+    await sentinel.command('SENTINEL', 'REMOVE', 'main')
+    await sentinel.command('SENTINEL', 'MONITOR', 'main', '127.0.0.1', next.port, 9)
+    await expectEventually(() => connectionsTo(old)).toEqual([])
+    await expectStoredOn(next, hf)
+  })
+
   it('follows Sentinels that were rebuilt with a lower epoch and another primary', async () => {
     const [old, next] = await Promise.all([stage.server(), stage.server()])
     const sentinel = await stage.proxy(await sentinelOf(old, 5))

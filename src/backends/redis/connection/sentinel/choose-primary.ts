@@ -10,8 +10,9 @@ export const NO_EPOCH = -1
 /** The primary according to one Sentinel. */
 export interface Answer extends Endpoint {
   readonly epoch: number
-  /** True if the Sentinel itself cannot reach this server. */
-  readonly isDown: boolean
+  /** `up` if the Sentinel has seen this server act as a primary, and `down` if it cannot reach the server. */
+  readonly health: 'up' | 'down' | 'unknown'
+  readonly sentinelId?: string | undefined
 }
 
 /** The last answer of each configured Sentinel, or null if it did not answer. */
@@ -37,8 +38,7 @@ export function choosePrimary(current: Answer | null, answers: Answers, state: C
   const agreed = epoch === NO_EPOCH ? newest.find((answer) => hasMajority(answer, answers)) : undefined
   if (agreed !== undefined) return agreed
   if (current === null || epoch > current.epoch) return first
-  // An operator has pointed all Sentinels at another primary. One address alone may be a load balancer.
-  if (answers.length > 1 && answers.every((answer) => answer !== null && isSameAddress(answer, first))) return first
+  if (isRepointed(current, first, answers)) return first
   const same = newest.find((answer) => isSameAddress(answer, current))
   if (epoch < current.epoch) {
     // Sentinels that restart without their configuration file count from 0 again. A minority is only behind.
@@ -51,12 +51,19 @@ export function choosePrimary(current: Answer | null, answers: Answers, state: C
   return state === 'lost' && epoch !== NO_EPOCH ? (same ?? first) : current
 }
 
+/**
+ * True if an operator has pointed all Sentinels at a working primary, which does not raise the epoch. A single address
+ * may be a load balancer, so there the Sentinel that named `current` must have changed its own answer.
+ */
+function isRepointed(current: Answer, next: Answer, answers: Answers): boolean {
+  if (!answers.every((answer) => answer?.health === 'up' && isSameAddress(answer, next))) return false
+  return answers.length > 1 || (next.sentinelId !== undefined && next.sentinelId === current.sentinelId)
+}
+
 /** A Sentinel that missed a rebuild of the others can keep a higher epoch, for a server that no longer exists. */
 const isLeftOver = (answer: Answer, answers: Answers): boolean =>
-  answer.isDown &&
-  answers.some(
-    (other) => other !== null && !other.isDown && hasMajority(other, answers) && !isSameAddress(other, answer),
-  )
+  answer.health === 'down' &&
+  answers.some((other) => other?.health === 'up' && hasMajority(other, answers) && !isSameAddress(other, answer))
 
 /** Returns the answer whose address follows that of `current`, so that repeated failures try every address. */
 function nextAddress(answers: readonly Answer[], current: Answer): Answer | undefined {

@@ -16,6 +16,7 @@ export class Sentinel {
   private readonly target: Target
   private readonly primaryName: string
   private connection: Connection | undefined
+  private id: Promise<RedisReply> | undefined
   private opening: Promise<void> | undefined
   private requestsInFlight = 0
   private requestsLeft = 0
@@ -51,14 +52,16 @@ export class Sentinel {
     try {
       const connection = await this.connect()
       this.requestsLeft -= 1
+      this.id ??= connection.send('SENTINEL', ['MYID']).catch(nullIfRefused)
       // MASTER shows the old address until a failover has ended, but already the new epoch. The address therefore comes
       // from the second command. In this order, an old address never gets a new epoch.
-      const [state, address] = await Promise.all([
+      const [id, state, address] = await Promise.all([
+        this.id,
         connection.send('SENTINEL', ['MASTER', this.primaryName]).catch(nullIfRefused),
         connection.send('SENTINEL', ['GET-MASTER-ADDR-BY-NAME', this.primaryName]),
       ])
       if (!Array.isArray(address)) throw new Error(`${this.target.server} monitors no primary with this name`)
-      return answerOf(String(address[0]), String(address[1]), readFields(state))
+      return { ...answerOf(String(address[0]), String(address[1]), readFields(state)), sentinelId: id?.toString() }
     } catch (error) {
       this.requestsLeft = 0
       throw this.withoutAdvice(error)
@@ -85,6 +88,7 @@ export class Sentinel {
     if (this.connection === undefined || (this.opening === undefined && !this.connection.isOpen)) {
       this.connection = new Connection(this.target, this.wiring)
       this.requestsLeft = this.requestsPerConnection
+      this.id = undefined
       this.opening = this.open(this.connection)
     }
     const { connection } = this
@@ -119,8 +123,15 @@ export class Sentinel {
 function answerOf(host: string, port: string, state: ReadonlyMap<string, string>): Answer {
   const epoch = Number(state.get('config-epoch'))
   const isAboutHost = state.get('ip') === host && state.get('port') === port
-  const isDown = isAboutHost && state.get('flags')?.includes('s_down') === true
-  return { host, port: Number(port), epoch: Number.isInteger(epoch) ? epoch : NO_EPOCH, isDown }
+  const health = isAboutHost ? healthOf(state) : 'unknown'
+  return { host, port: Number(port), epoch: Number.isInteger(epoch) ? epoch : NO_EPOCH, health }
+}
+
+/** The role counts only once the Sentinel has read the server's INFO, which also provides the run id. */
+function healthOf(state: ReadonlyMap<string, string>): Answer['health'] {
+  if (state.get('flags')?.includes('s_down')) return 'down'
+  const isPrimary = state.get('flags') === 'master' && state.get('role-reported') === 'master'
+  return isPrimary && state.get('runid') ? 'up' : 'unknown'
 }
 
 function readFields(reply: RedisReply): ReadonlyMap<string, string> {

@@ -1,14 +1,24 @@
 /** Tests which primary a client uses when its Sentinels disagree. */
 import { expect, test } from 'vitest'
 import {
+  type Answer,
   type ConnectionState,
   choosePrimary,
   NO_EPOCH,
 } from '#dist/src/backends/redis/connection/sentinel/choose-primary.js'
 
-/** `a1` is host `a` at epoch 1, `a?` is host `a` without an epoch, `a1!` is down, and `-` is no answer. */
-const answerOf = ([host = '', epoch, down]: string) =>
-  host === '-' ? null : { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch), isDown: down === '!' }
+const HEALTH = { '!': 'down', '~': 'unknown' } as const
+
+/**
+ * `a1` is host `a` at epoch 1, `a?` is host `a` without an epoch, and `-` is no answer. A following `!` means that the
+ * server is down, `~` that its role is unconfirmed, and a letter is the Sentinel's id.
+ */
+function answerOf([host = '', epoch, mark = '']: string): Answer | null {
+  if (host === '-') return null
+  const health = HEALTH[mark as keyof typeof HEALTH] ?? 'up'
+  const sentinelId = /\w/.test(mark) ? mark : undefined
+  return { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch), health, sentinelId }
+}
 
 test.each<[string, string, string, ConnectionState, string]>([
   ['finds no primary without an answer', '-', '- - -', 'lost', '-'],
@@ -25,7 +35,10 @@ test.each<[string, string, string, ConnectionState, string]>([
   ['keeps a connection if the same epoch has another address', 'a0', 'b0 b0 -', 'open', 'a0'],
   ['follows all Sentinels to another primary at the same epoch', 'a0', 'b0 b0 b0', 'open', 'b0'],
   ['follows all Sentinels to another primary at a lower epoch', 'a5', 'b0 b0', 'open', 'b0'],
-  ['stays if its only Sentinel address reports a lower epoch', 'b1', 'a0', 'open', 'b1'],
+  ['stays if all Sentinels name a server that is not a primary', 'b1', 'a0~ a0~', 'open', 'b1'],
+  ['stays if another Sentinel at its only address reports a lower epoch', 'b1x', 'a0y', 'open', 'b1x'],
+  ['stays if an unidentified Sentinel at its only address reports a lower epoch', 'b1', 'a0', 'open', 'b1'],
+  ['follows its only Sentinel to another primary at a lower epoch', 'b1x', 'a0x', 'open', 'a0x'],
   ['reconnects to another address of the same epoch if its own is gone', 'a0', 'b0 b0 -', 'lost', 'b0'],
   ['reconnects to its own address while a Sentinel names it', 'a0', 'b0 a0 b0', 'lost', 'a0'],
   ['tries the next address of the same epoch after a failure', 'b0', 'a0 b0 c0', 'failed', 'c0'],
