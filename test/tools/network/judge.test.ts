@@ -98,3 +98,10 @@ test('lets a caller fail inside the window, but not stay suspended', () => {
   expect(brokenRules((run) => end(run, 'dlq'))).toEqual(['stuck'])
   expect(brokenRules((run) => [end(run, 'scheduled'), expose(run, 'caller')])).toEqual(['stuck'])
 })
+
+test('excuses a repeated call of sub-jobs only inside the window', () => {
+  const repeat = (run: Run) =>
+    run.jobs.push(...['d', 'e', 'f'].map((id) => stored('child', id, { invokedBy: 'caller' })))
+  expect(brokenRules((run) => [repeat(run), expose(run, 'caller')])).toEqual([])
+  expect(brokenRules(repeat)).toEqual(['subjobs'])
+})

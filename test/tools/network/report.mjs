@@ -18,7 +18,7 @@ export function printLosses(results) {
     [
       'Setup',
       'Failover',
-      'Seed',
+      'Run',
       'Window',
       'Accepted jobs',
       'Lost',
@@ -28,8 +28,8 @@ export function printLosses(results) {
     ],
     failovers
       .sort((one, other) => keyOf(one).localeCompare(keyOf(other)))
-      .map(({ setup, failover, seed = '-', windowMs, accepted, lost, failedCallers, repeatedJobs, repeatedTicks }) => [
-        ...[setup, failover, seed, windowMs ? seconds(windowMs) : 'none'],
+      .map(({ name, setup, failover, seed, windowMs, accepted, lost, failedCallers, repeatedJobs, repeatedTicks }) => [
+        ...[setup, failover, seed === undefined ? name : `seed ${seed}`, windowMs ? seconds(windowMs) : 'none'],
         ...[accepted, lost, failedCallers, repeatedJobs, repeatedTicks],
       ]),
   )

@@ -34,18 +34,19 @@ function* steps({ survivors, mayBeForgotten, ...journals }) {
     }
 }
 
-function* subjobs({ survivors, jobs, exposed }) {
+/** A call whose first checkpoint was lost runs again, like a step, and its sub-jobs then get new ids. */
+function* subjobs({ survivors, jobs, exposed, isSharded }) {
   for (const { number, id, job } of completed(survivors, 'caller')) {
     const { length } = jobs.filter(({ invokedBy }) => invokedBy === id)
-    const fewest = idsOf(exposed).has(id) ? 0 : SUB_JOBS
-    if (length < fewest || length > SUB_JOBS) yield `caller ${number} has ${length} sub-jobs`
+    const [fewest, most] = idsOf(exposed).has(id) ? [isSharded ? 0 : SUB_JOBS, 2 * SUB_JOBS] : [SUB_JOBS, SUB_JOBS]
+    if (length < fewest || length > most) yield `caller ${number} has ${length} sub-jobs`
     if (!isDeepStrictEqual(job.output, partsOf(number))) yield `caller ${number} got the results ${job.output}`
   }
 }
 
 /** Each message changes its cart once and in order, and so does the message that the cart sends on. */
-function* entities({ survivors, entities: states, exposed }) {
-  const mayDiffer = new Set(ofKind(exposed, 'cart').map(({ number }) => number))
+function* entities({ survivors, entities: states, exposed, isSharded }) {
+  const mayDiffer = new Set(ofKind(isSharded ? exposed : [], 'cart').map(({ number }) => number))
   const certain = (numbers) => numbers.filter((number) => !mayDiffer.has(number))
   for (const { key, cart, audit } of states) {
     const sent = completed(survivors, 'cart').flatMap(({ producer, number }) => (producer === key ? [number] : []))

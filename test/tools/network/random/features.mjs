@@ -43,7 +43,8 @@ export function featureHandlers(holdfast, folder) {
       return results
     }),
     handle(caller, (number, ctx) => ctx.invokeMany('parts', child, partsOf(number), { concurrency: 2 })),
-    handle(child, (part) => sleep(WORK_MS, part)),
+    // A caller outlasts the interval of its producer, so every failover finds one that is waiting.
+    handle(child, (part) => sleep(3 * WORK_MS, part)),
     handle(booking, (number, ctx) =>
       ctx.transaction('book', async (tx) => {
         await tx.query('UPDATE account SET bookings = bookings + 1 WHERE id = $1', [number % ACCOUNTS])

@@ -4,8 +4,8 @@
 // The store may have forgotten any enqueue or attempt that overlaps this window. Those records are removed and counted,
 // and every rule applies to the rest.
 //
-// In a Cluster, only one primary forgets. A caller or a message whose life overlaps the window is therefore *exposed*:
-// it may keep one part, and lose the part on the other primary.
+// A caller or a message whose life overlaps the window is *exposed*: the store may keep one of its writes and lose
+// another. In a Cluster, only one primary forgets, so a receiver can also differ from its sender.
 import { applyRules, check, repeats } from '../../stress/checker.mjs'
 import { KINDS } from '../../stress/workload.mjs'
 import { FEATURE_RULES } from './feature-rules.mjs'
@@ -37,14 +37,19 @@ export function judge(records, window) {
   const strays = records.jobs
     .filter((job) => PRODUCED_QUEUES.includes(job.queue) && (!acceptedIds.has(job.id) || jobsById.get(job.id) !== job))
     .map(({ id }) => id)
-  const exposed = accepted.filter((each) => window?.isSharded && mayBeForgotten(lifeOf(each)))
-  // The call of a sub-job that the failover has lost fails its caller, on any store.
-  const failedCallers = accepted.filter(
-    (each) =>
-      each.job?.state === 'dlq' && each.job.lastFailure.code === 'INVOKE_FAILED' && mayBeForgotten(lifeOf(each)),
-  )
+  const exposed = accepted.filter((each) => mayBeForgotten(lifeOf(each)))
+  const failedCallers = exposed.filter(({ job }) => job?.state === 'dlq' && job.lastFailure.code === 'INVOKE_FAILED')
   const lost = accepted.filter(({ job }) => job === undefined)
-  const facts = { ...records, survivors, strays, lost, exposed, failedCallers, mayBeForgotten }
+  const facts = {
+    ...records,
+    survivors,
+    strays,
+    lost,
+    exposed,
+    failedCallers,
+    mayBeForgotten,
+    isSharded: window?.isSharded,
+  }
   return {
     broken: [...checkBacklog(facts), ...applyRules(FEATURE_RULES, facts)],
     accepted: accepted.length,
