@@ -1,6 +1,6 @@
 /**
  * Makes one worker of the namespace check the callers of sub-jobs after a failover or a restart of the server. A caller
- * never polls, so it would wait for ever if the store had lost its sub-jobs or the signal that resumes it.
+ * never polls, so it would never resume if the store had lost its sub-jobs or the signal that resumes it.
  */
 import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
 import { delay } from '../core/clock.ts'

@@ -27,7 +27,7 @@ const SINGLE_ADDRESS_REQUESTS = 5
 export class SentinelWatch {
   /** For the connection that runs scripts. It opens only after a check of all Sentinels. */
   readonly checked: Locator
-  /** For connections that only receive hints. Their failures say nothing about the primary. */
+  /** For connections that only receive hints. Their failures do not count against the primary. */
   readonly unchecked: Locator
   private readonly server: string
   private readonly sentinels: readonly Sentinel[]
