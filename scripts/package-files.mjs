@@ -12,11 +12,16 @@ function referencesOf(file) {
   return /\.d\.c?ts$/.test(file) ? paths.map((path) => path.replace(/\.[jt]s$/, '.d.ts')) : paths
 }
 
+/** The manual names these files for the response types of the dashboard's HTTP API. */
+const DOCUMENTED_TYPES = ['api', 'job-api', 'type-api', 'entity-api', 'machine-api', 'graph-api'].map(
+  (name) => `dist/src/dashboard/${name}.d.ts`,
+)
+
 const pathsIn = (entry) => (typeof entry === 'string' ? [entry] : Object.values(entry).flatMap(pathsIn))
 
-/** Lists in `.npmignore` the files that cannot be reached from `exports` or `bin` of package.json. */
+/** Lists in `.npmignore` the files that neither `exports`, `bin` nor a documented type leads to. */
 export function ignoreUnreachableFiles(root, { exports, bin }) {
-  const reachable = new Set(pathsIn([exports, bin]).map((path) => join(root, path)))
+  const reachable = new Set(pathsIn([exports, bin, DOCUMENTED_TYPES]).map((path) => join(root, path)))
   // Paths in comments and messages match too, and those files do not exist.
   for (const file of reachable) for (const path of referencesOf(file).filter(existsSync)) reachable.add(path)
   for (const entry of readdirSync(join(root, 'dist'), { recursive: true, withFileTypes: true })) {

@@ -9,4 +9,16 @@
  *
  * @type {Readonly<Record<string, readonly string[]>>}
  */
-export const MOVED_MODULES = {}
+export const MOVED_MODULES = {
+  'dashboard/api': ['admin/api'],
+  'dashboard/causes': ['admin/causes'],
+  'dashboard/server/cache': ['admin/cache'],
+  'dashboard/server/dead-letters/': ['admin/dead-letters/'],
+  'dashboard/server/entities/': ['admin/entities/'],
+  'dashboard/server/jobs/': ['admin/jobs/'],
+  'dashboard/server/overview/': ['admin/findings/'],
+  'dashboard/server/queues/': ['admin/queues/'],
+  'dashboard/server/shared-pages': ['admin/shared-pages'],
+  'dashboard/server/shared-query': ['admin/shared-query'],
+  'dashboard/statechart/': ['admin/statechart/'],
+}

@@ -1,9 +1,9 @@
 /** The dialogs and requests of the Redrive buttons. */
 
 import { signal } from '@preact/signals'
+import type { Job, Operation, OperationRequest } from '../../../admin/job-api.ts'
 import type { JobId } from '../../../core/job.ts'
 import type { AfterHook } from '../../../definitions/job-requests.ts'
-import type { Job, Operation, OperationRequest } from '../../job-api.ts'
 import { openDialog } from '../parts/dialog.tsx'
 import { SelectField } from '../parts/form.tsx'
 import { count } from '../parts/format.ts'
