@@ -5,7 +5,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { Key } from '#dist/src/lua/key-map/keys.js'
-import { brokenLinks, linksOf } from './support/docs/links.ts'
+import { anchorsOf, brokenLinks, linksOf } from './support/docs/links.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
@@ -80,6 +80,26 @@ test('every link leads to a file and a heading that exist', () => {
     ...DOCS,
   ]
   expect(brokenLinks(root, pages)).toEqual([])
+})
+
+test('every page and anchor of the released manual still exists', () => {
+  const released = readFileSync(join(root, 'test/released/b306ea8b/anchors.txt'), 'utf8').trim().split('\n')
+  const lost = released.flatMap((line) => {
+    const [page = '', ...anchors] = line.split(' ')
+    const current = anchorsOf(join(root, page))
+    return anchors.filter((anchor) => !current.includes(anchor)).map((anchor) => `${page}#${anchor}`)
+  })
+  expect(released.length).toBeGreaterThan(50)
+  expect(lost).toEqual([])
+})
+
+test('no page has the same anchor twice', () => {
+  const repeated = DOCS.flatMap((page) =>
+    anchorsOf(page)
+      .filter((anchor, index, all) => all.indexOf(anchor) !== index)
+      .map((anchor) => `${relative(root, page)}#${anchor}`),
+  )
+  expect(repeated).toEqual([])
 })
 
 test('no page of the manual links to the internals, which the package omits', () => {
