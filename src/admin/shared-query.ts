@@ -4,7 +4,8 @@
  * the store is unavailable, the last value is served with its timestamp.
  */
 
-const INTERVAL_FACTOR = 20
+import { BUDGET_FACTOR } from '../observe/read-budget.ts'
+
 /** If a refresh takes longer than this, callers get the previous value. */
 const REFRESH_WAIT_MS = 300
 /** A value is too old to rely on if its refresh has been due for this long. */
@@ -85,7 +86,7 @@ export class SharedQuery<T> {
     this.#startedAt = startedAt
     this.#isStale = false
     const finish = (everyMs: number): void => {
-      this.#nextRefreshAt = startedAt + Math.max(everyMs, INTERVAL_FACTOR * (this.#now() - startedAt))
+      this.#nextRefreshAt = startedAt + Math.max(everyMs, BUDGET_FACTOR * (this.#now() - startedAt))
       this.#refresh = null
     }
     this.#refresh = this.#load(this.#cached?.value ?? null).then(

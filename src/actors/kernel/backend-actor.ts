@@ -116,14 +116,14 @@ export class BackendActor {
   private readonly deadlines: Deadlines
   /** The time limit for a call, including its retries. */
   readonly deadlineMs: number
-  private readonly clock: Clock
-  private readonly timers: Timers
+  readonly clock: Clock
+  readonly timers: Timers
   private readonly meter: MeterSwitch
   private readonly warn: Warn
   private readonly onEnqueueResent: BackendActorOptions['onEnqueueResent']
   private readonly withdrawnClaims = new WeakSet<Claim>()
   private readonly isolatedAcks = new WeakSet<Ack>()
-  private isClosed = false
+  isClosed = false
 
   constructor(options: BackendActorOptions) {
     this.backend = options.backend

@@ -169,6 +169,15 @@ export interface ReportedFinding extends Finding {
   readonly dashboardPath: string
 }
 
+/** The result of `hf.findings()`. */
+export interface FindingList extends ReadonlyArray<ReportedFinding> {
+  /**
+   * True if a problem may be missing from the list: a check has failed, or the scan of a huge backlog continues in the
+   * next call. The property is not enumerable, so the list compares and serializes like a plain array.
+   */
+  readonly partial?: boolean
+}
+
 /** Creates a finding about one queue, or about the whole store if `queue` is omitted. */
 export function finding(kind: Finding['kind'], level: Finding['level'], text: string, queue?: string): Finding {
   return { kind, level, subject: queue ?? 'Store', ...(queue !== undefined && { queue }), text, advice: ADVICE[kind] }
