@@ -63,7 +63,7 @@ let serverDescription
 async function openServer(folder) {
   const fsync = values.fsync ?? (values.store === 'redis' ? scenario.defaults.fsync : undefined)
   const Server = await SERVERS[values.store](options)
-  const { rewritesLog } = scenario.defaults
+  const rewritesLog = scenario.rewritesLog?.(options) ?? scenario.defaults.rewritesLog
   const server = await Server.open({
     url: values.url,
     fsync,
@@ -106,7 +106,9 @@ async function measureOnFile(side, options) {
 
 /** A side returns a number or `{ value, extra, detail }`. */
 async function measure(side, options) {
-  const result = await (values.store in SERVERS ? measureOnServer(side, options) : measureOnFile(side, options))
+  const blobFolder = options.blobs ? newFolder() : undefined
+  const result = await (values.store in SERVERS ? measureOnServer : measureOnFile)(side, { ...options, blobFolder })
+  if (blobFolder !== undefined) rmSync(blobFolder, { recursive: true })
   return typeof result === 'number' ? { value: result, extra: {} } : result
 }
 

@@ -37,8 +37,8 @@ export const PEERS = {
 }
 
 const SERVER_MODES = ['life', 'separate']
-const MODES = ['backlog', 'steady', 'idle', ...SERVER_MODES]
-const NUMBERS = ['steps', 'processes', 'minutes', 'seconds', 'settle', 'rate', 'dead', 'rtt', 'warmup']
+const MODES = ['backlog', 'steady', 'idle', 'warm', ...SERVER_MODES]
+const NUMBERS = ['steps', 'processes', 'minutes', 'seconds', 'settle', 'rate', 'dead', 'rtt', 'warmup', 'retain']
 const FLEET_NUMBERS = ['workers', 'queues', 'partitions', 'work', 'prefetch']
 /** The workers of a fleet share processes, which have no room for hundreds of lease threads. */
 const LEASE_THREADS_MAX = 20
@@ -61,6 +61,7 @@ const OPTIONS = {
   mode: { type: 'string' },
   isolation: { type: 'string' },
   needs: { type: 'boolean' },
+  blobs: { type: 'boolean' },
   warmup: { type: 'string' },
   quiet: { type: 'boolean' },
   concurrency: { type: 'string' },
@@ -85,6 +86,7 @@ const OPTIONS = {
   rate: { type: 'string' },
   dead: { type: 'string' },
   keep: { type: 'string' },
+  retain: { type: 'string' },
   peer: { type: 'string' },
   against: { type: 'string' },
   cold: { type: 'boolean', default: false },
@@ -132,7 +134,9 @@ export function parse(options, args) {
   }
 }
 
-function checkEveryday({ store, scenario, mode, quiet, keep, together, against, url }) {
+function checkEveryday({ store, scenario, mode, quiet, keep, retain, together, against, url }) {
+  if (retain !== undefined && mode !== 'warm') usage('--retain needs --mode warm')
+  if (mode === 'warm' && store !== 'redis') usage('--mode warm needs --store redis')
   if (together && (!['idle', 'separate'].includes(mode) || (against ?? url) !== undefined))
     usage('--together needs --mode idle or separate, without --against and --url')
   if (['everyday', 'cold-producer'].includes(scenario) && keep !== undefined)
@@ -145,8 +149,9 @@ function checkEveryday({ store, scenario, mode, quiet, keep, together, against, 
   if (SERVER_MODES.includes(mode) && !(store in SERVERS)) usage(`--mode ${mode} needs --store redis or postgres`)
 }
 
-function checkCompute({ scenario, isolation, needs, warmup, keep }) {
+function checkCompute({ scenario, isolation, needs, blobs, warmup, keep }) {
   if (warmup !== undefined && !COMPUTING.includes(scenario)) usage('--warmup needs --scenario compute or media')
+  if (blobs && scenario !== 'compute') usage('--blobs needs --scenario compute')
   if (needs && scenario !== 'compute') usage('--needs needs --scenario compute')
   if (COMPUTING.includes(scenario) && keep !== undefined)
     usage(`${scenario} uses the default retention, so it does not accept --keep`)
@@ -227,7 +232,7 @@ export function runOptions(values, { defaults }, peer) {
   const workloads = (values.workloads ?? 'idle,plain').split(',')
   const ofScenario = {
     everyday: { mode, quiet },
-    compute: { isolation, ...(values.needs && { needs: true }) },
+    compute: { isolation, ...(values.needs && { needs: true }), ...(values.blobs && { blobs: true }) },
     media: { isolation },
     fleet: { workloads, hasLeaseThreads: Number(values.workers ?? defaults.workers) <= LEASE_THREADS_MAX },
     'cold-producer': {},

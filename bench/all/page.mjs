@@ -101,35 +101,54 @@ function sourceList(rows) {
     .join('\n')
 }
 
-/** What a row measures, in the words of the summary table. The first pattern that matches its id applies. */
+/** What a row measures, in the words of the summary. The first pattern that matches its id applies. */
 const SUBJECTS = [
-  [/latency|p50|signal/, 'Latency'],
-  [/everyday\/idle/, 'Memory'],
-  [/cold-producer/, 'Startup time'],
+  [/latency\/network/, 'latency across a network'],
+  [/latency|p50|signal/, 'local latency'],
+  [/finishedBytes/, 'memory per retained job'],
+  [/everyday\/idle/, 'worker memory'],
+  [/cold-producer/, 'startup time'],
   [/steady|low-rate/, 'CPU time at low rates'],
-  [/everyday/, 'CPU time in a backlog'],
-  [/media/, 'Large compute jobs with the archive'],
-  [/compute\/small/, 'Small compute jobs before archiving'],
-  [/compute/, 'Large compute jobs before archiving'],
-  [/network|cluster/, 'Throughput across a network'],
-  [/unbatched|serverCpu/, 'Server CPU time in a fleet'],
-  [/fleet/, 'Store calls in a fleet'],
-  [/steps/, 'Workflow steps'],
-  [/./, 'Empty jobs'],
+  [/retain-1000/, "a warm worker's CPU time without the archive"],
+  [/warm|retain/, "a warm worker's CPU time with the archive"],
+  [/everyday/, "a new worker's CPU time for a backlog"],
+  [/compute\/small/, 'small compute jobs'],
+  [/media|compute/, 'large compute jobs'],
+  [/network-prefetch/, 'throughput with prefetching'],
+  [/network|cluster/, 'throughput without prefetching'],
+  [/delayed/, 'the cost of delayed jobs'],
+  [/unbatched|serverCpu/, "a fleet's server CPU time"],
+  [/fleet/, "a fleet's store calls"],
+  [/steps/, 'workflow steps'],
+  [/./, 'empty jobs'],
 ]
+const subjectOf = ({ id }) => SUBJECTS.find(([pattern]) => pattern.test(id))[1]
+const listOf = (items) => new Intl.ListFormat('en-GB').format(items)
 
-/** Covers every row that has another queue as its peer. A peer with mixed results appears in several columns. */
-function winners(lines) {
-  const compared = lines.filter(({ peer }) => peer !== undefined && peer !== NO_QUEUE)
-  if (compared.length === 0) return ''
-  const subjectOf = ({ id }) => SUBJECTS.find(([pattern]) => pattern.test(id))[1]
-  const rows = distinct(compared.map(subjectOf)).map((subject) => {
-    const own = compared.filter((line) => subjectOf(line) === subject)
-    const peers = (outcome) => distinct(own.filter((line) => line.outcome === outcome).map(({ peer }) => peer))
-    return `| ${[subject, ...[1, 0, -1].map((outcome) => peers(outcome).join(', '))].join(' | ')} |`
+/** Names each rival against which a row has this outcome, with the subjects of those rows. */
+function rivalsWith(outcome, lines) {
+  const matches = (line) => line.outcome === outcome
+  const rivals = distinct(lines.filter(matches).map(({ peer }) => peer)).map((peer) => {
+    const own = lines.filter((line) => line.peer === peer)
+    const subjects = distinct(own.filter(matches).map(subjectOf)).map((subject) =>
+      own.filter((line) => subjectOf(line) === subject).every(matches) ? subject : `some rows of ${subject}`,
+    )
+    return `**${peer}** (${subjects.join(', ')})`
   })
-  const legend = 'This table summarizes the rows above. A rival appears in several columns if its rows disagree.'
-  return [legend, '', '| Who wins | Holdfast beats | Ties with | Loses to |', '|---|---|---|---|', ...rows].join('\n')
+  return listOf(rivals) || 'no rival'
+}
+
+/** Three sentences that cover every win and every loss against another queue. */
+function summary(lines) {
+  const on = (store) => lines.filter((line) => line.store === store && line.peer !== NO_QUEUE)
+  const [redis, postgres] = [on(NAMES.redis), on(NAMES.postgres)]
+  return [
+    `On Redis, Holdfast beats ${rivalsWith(1, redis)}.`,
+    `On Redis, it loses to ${rivalsWith(-1, redis)}.`,
+    `On PostgreSQL, it beats ${rivalsWith(1, postgres)}, but loses to ${rivalsWith(-1, postgres)}.`,
+  ]
+    .map((sentence) => wrapped(`- ${sentence}`, '  '))
+    .join('\n')
 }
 
 const HEADLINE = /^(redis\/(compute\/small|media\/single|everyday\/backlog)|postgres\/everyday\/(backlog|bullmq))$/
@@ -184,12 +203,12 @@ export function filesOf(stored, root) {
   const blocks = {
     'README.md': [headlines(lines)],
     'docs/performance.md': [
+      summary(lines),
       wrapped(TIE_RULE),
       table('Compute jobs', compute),
       table('Everyday jobs', everyday),
       table('Fleets', fleet),
       table('Empty handlers', others),
-      winners(lines),
       serverCapacity(rows),
       sourceList(rows),
     ],

@@ -24,6 +24,7 @@ const LOW_RATE = '5 jobs a second from another process'
 const COLD = 'cold producer, until its first enqueue'
 const NETWORK_LATENCY = `${LATENCY}, 20 ms away`
 
+const WARM = `--mode warm --jobs 3000 ${BULLMQ}`
 const FIVE_A_SECOND = '--mode separate --rate 5 --seconds 10'
 const NETWORK = '--rtt 20 --jobs 20 --cold'
 
@@ -52,8 +53,20 @@ export const PLAN = [
   ),
   row('postgres/compute/small', '4 kB, threads', `--jobs 500 ${PISCINA}`),
   row('postgres/compute/large', '800 kB, threads', `${LARGE} --jobs 200 ${PISCINA}`),
+  row(
+    'postgres/compute/large-blobs',
+    '800 kB, threads, blob store in a local folder',
+    `${LARGE} --jobs 200 --blobs ${PISCINA}`,
+  ),
   row('sqlite/compute/small', '4 kB, threads', `--jobs 500 ${PISCINA}`),
   row('sqlite/compute/large', '800 kB, threads', `${LARGE} --jobs 200 ${PISCINA}`),
+  row('redis/everyday/warm', 'warm worker, with the archive', WARM, {
+    label: 'memory per retained job, with the archive',
+    key: 'finishedBytes',
+    unit: 'bytes',
+  }),
+  row('redis/everyday/retain-1000', 'warm worker, last 1,000 jobs retained, no archive', `--retain 1000 ${WARM}`),
+  row('redis/everyday/retain-6000', 'warm worker, last 6,000 jobs retained, with the archive', `--retain 6000 ${WARM}`),
   row('redis/everyday/backlog', 'backlog of 10,000, with the archive', `--jobs 10000 ${BULLMQ}`),
   row('redis/everyday/life', 'backlog of 5,000, from enqueue to archive', `--mode life --jobs 5000 ${BULLMQ}`),
   row('redis/everyday/steady', STEADY, `--mode steady --seconds 10 ${BULLMQ}`, {
@@ -90,7 +103,11 @@ export const PLAN = [
     key: 'idle.serverCpu',
     unit: CORE_SHARE,
   }),
-  callsRow('redis/fleet/limited', '100 workers, limited to 50 jobs/s', `--workloads limited --rate 50 ${HUNDRED}`),
+  callsRow(
+    'redis/fleet/limited-work',
+    '100 workers, 200 ms jobs, limited to 50 jobs/s',
+    `--workloads limited-work --work 200 --rate 50 ${HUNDRED}`,
+  ),
   callsRow('redis/fleet/delayed', '100 workers, 3 delayed jobs/s', `--workloads delayed --rate 3 ${HUNDRED}`),
   callsRow('postgres/fleet/plain', '30 workers, 3 jobs/s', `--workloads plain --rate 3 --workers 30 ${BULLMQ}`),
   row('redis/process', EMPTY, '--jobs 70000 --peer bullmq'),
@@ -109,5 +126,6 @@ export const PLAN = [
 const TINY = '--jobs 64 --seconds 1 --settle 1 --steps 2 --runs 1 --cold'
 
 export function argumentsOf({ store, scenario, options }, isTiny = false) {
-  return `--store ${store} --scenario ${scenario} ${options} ${isTiny ? TINY : '--runs 5'}`.split(' ')
+  const sized = isTiny ? `${options.replace(/--retain \d+/, '--retain 100')} ${TINY}` : `${options} --runs 5`
+  return `--store ${store} --scenario ${scenario} ${sized}`.split(' ')
 }

@@ -9,15 +9,16 @@ const BULLMQ_HANDLER = fileURLToPath(new URL('./bullmq-handler.mjs', import.meta
 
 export const randomInput = ({ payloadBytes, iterations }) => ({ bytes: randomBytes(payloadBytes), iterations })
 
-async function connectHoldfast(url) {
+async function connectHoldfast(url, blobFolder) {
   process.env.HOLDFAST_LOG ??= 'error'
   const { connect, defineJob, inThread } = await import('../holdfast.mjs')
-  return { hf: await connect(url), job: defineJob(QUEUE), inThread }
+  const blobs = blobFolder && (await import('../../dist/src/integrations/blobs/blobs.js')).fileBlobs(blobFolder)
+  return { hf: await connect(url, { blobs }), job: defineJob(QUEUE), inThread }
 }
 
 const holdfast = {
-  async open({ url }) {
-    const { hf, job } = await connectHoldfast(url)
+  async open({ url, blobFolder }) {
+    const { hf, job } = await connectHoldfast(url, blobFolder)
     return {
       add: async (input) => (await hf.enqueue(job, input)).id,
       result: (id) => hf.result(id),
@@ -25,8 +26,8 @@ const holdfast = {
       close: () => hf.close(),
     }
   },
-  async work({ url, concurrency, isolation, needs }, { onCompleted, onError }) {
-    const { hf, job, inThread } = await connectHoldfast(url)
+  async work({ url, blobFolder, concurrency, isolation, needs }, { onCompleted, onError }) {
+    const { hf, job, inThread } = await connectHoldfast(url, blobFolder)
     // With `needs`, the cores limit the worker instead of its slots, as in the guide.
     const size = needs ? { concurrency: Math.max(64, concurrency), resources: { cpu: concurrency } } : { concurrency }
     const handler = inThread(job, HANDLER, { isolation, ...(needs && { needs: { cpu: 1 } }) })

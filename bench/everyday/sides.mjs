@@ -1,15 +1,16 @@
 // The libraries that run everyday jobs. Each is imported on demand, so a worker's memory includes only its own library.
 // `open` returns a queue. Its `start(handler)` calls `handler(input, report)` for each job, where `report` stores
 // progress and a log line if the library can. `completed(enqueued)` counts the completed jobs in the store.
+// The libraries for Redis can also pause, count their `unfinished` jobs, and `retain` a number of completed jobs.
 
 const QUEUE = 'orders'
 const LOG_LINE = 'checked'
 
-async function holdfast({ scenario, url, concurrency }) {
+async function holdfast({ scenario, url, concurrency, retain }) {
   // No side prints to the console. The job's log line is still stored.
   if (scenario === 'everyday') process.env.HOLDFAST_LOG = 'silent'
   const { connect, defineJob, handle } = await import('../holdfast.mjs')
-  const hf = await connect(url)
+  const hf = await connect(url, retain && { retention: { completed: { count: retain } } })
   const job = defineJob(QUEUE)
   const reporter = (ctx) => () => {
     ctx.log.info(LOG_LINE)
@@ -21,13 +22,19 @@ async function holdfast({ scenario, url, concurrency }) {
     start: (handler) =>
       hf.worker({ concurrency, handlers: [handle(job, (input, ctx) => handler(input, reporter(ctx)))] }),
     archive: () => hf.maintain(),
+    pause: () => hf.pause('default'),
+    resume: () => hf.resume('default'),
+    async unfinished() {
+      const { completed: _, ...others } = (await hf.stats()).counts
+      return Object.values(others).reduce((sum, count) => sum + count)
+    },
     waiting: async () => (await hf.stats()).counts.queued,
     completed: async () => (await hf.stats()).counts.completed,
     close: () => hf.close(),
   }
 }
 
-async function bullmq({ store, url, concurrency }, createClient) {
+async function bullmq({ store, url, concurrency, retain }, createClient) {
   const { Queue, Worker, createPostgresBackend } = await import('bullmq')
   const backend = store === 'postgres' ? createPostgresBackend : undefined
   const connect = () => createClient?.({ url }) ?? (backend ? { connectionString: url, migrate: true } : { url })
@@ -39,8 +46,12 @@ async function bullmq({ store, url, concurrency }, createClient) {
     addMany: (inputs) => queue.addBulk(inputs.map((data) => ({ name: QUEUE, data }))),
     start(handler) {
       const processor = (job) => handler(job.data, () => Promise.all([job.log(LOG_LINE), job.updateProgress(50)]))
-      return new Worker(QUEUE, processor, { connection: connect(), concurrency }, backend).waitUntilReady()
+      const settings = { connection: connect(), concurrency, ...(retain && { removeOnComplete: { count: retain } }) }
+      return new Worker(QUEUE, processor, settings, backend).waitUntilReady()
     },
+    pause: () => queue.pause(),
+    resume: () => queue.resume(),
+    unfinished: () => queue.getJobCountByTypes('waiting', 'active', 'delayed', 'failed'),
     waiting: () => queue.getWaitingCount(),
     completed: () => queue.getCompletedCount(),
     async close() {

@@ -67,6 +67,10 @@ const MODES = {
     return () => handleAll(jobs, () => enqueueAtRate(queue, inputs, rate))
   },
   life: () => MODES.backlog(),
+  async warm() {
+    await queue.start(handler)
+    return () => handleAll(jobs, queue.resume)
+  },
   async separate() {
     await queue.start(handler)
     return () => handleAll(jobs)

@@ -69,11 +69,11 @@ async function belowLimit(fleet, measure) {
   return []
 }
 
-async function limited(fleet, measure) {
+async function limited(fleet, measure, fieldsOf) {
   const { rate, seconds } = fleet.options
   await fleet.producer.call('limit', rate)
   // The backlog must outlast the initial burst and the measurement.
-  await addBacklog(fleet, rate * (seconds + TIMED_LEAD_SECONDS + 4))
+  await addBacklog(fleet, rate * (seconds + TIMED_LEAD_SECONDS + 4), fieldsOf)
   // A limiter with fixed windows starts its jobs at whole seconds, so the measurement begins between two of them.
   await fleet.host.sleep(TIMED_LEAD_SECONDS * 1_000 + 500)
   await measure()
@@ -81,6 +81,9 @@ async function limited(fleet, measure) {
   await fleet.drain()
   return []
 }
+
+const limitedWork = (fleet, measure) =>
+  limited(fleet, measure, (index) => ({ workMs: varied(fleet.options.work, index) }))
 
 async function scheduled(fleet, measure) {
   const ids = times(fleet.options.rate, (index) => `schedule-${index}`)
@@ -115,6 +118,7 @@ export const WORKLOADS = {
   plain: { kind: 'queue', main: 'calls', hasPeer: true, run: steady },
   delayed: { kind: 'queue', main: 'calls', hasPeer: true, run: steadyWith({ delay: DELAY_MS }) },
   limited: { kind: 'queue', main: 'calls', hasPeer: true, run: limited },
+  'limited-work': { kind: 'queue', main: 'calls', hasPeer: true, run: limitedWork },
   scheduled: { kind: 'queue', main: 'calls', hasPeer: true, run: scheduled },
   backlog: { kind: 'queue', main: 'throughput', hasPeer: true, run: backlog },
   unbatched: { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: unbatched },

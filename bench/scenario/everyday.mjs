@@ -13,6 +13,9 @@ const WORKER = new URL('../everyday/worker.mjs', import.meta.url)
 const PRODUCER = new URL('../everyday/producer.mjs', import.meta.url)
 const ACK_WAIT_MS = 300
 const MAX_ACK_WAITS = 100
+const ACK_POLL_MS = 50
+const MEASURED_BACKLOGS = 3
+const MIN_WARM_UP_BACKLOGS = 2
 
 const lower = (name) => ({ name, higherIsBetter: false })
 
@@ -27,6 +30,8 @@ export const defaults = {
   warmUp: false,
   isIsolated: true,
 }
+/** A rewrite of the append-only file would count for the side that starts it in a drain, but not in a fill. */
+export const rewritesLog = ({ mode }) => mode !== 'warm'
 export const extra = {
   ...costs,
   throughput: { name: 'jobs/s', higherIsBetter: true },
@@ -118,10 +123,50 @@ async function drainBacklog(options) {
   return { value, extra: { ...extra, ...enqueueCost, waitingBytes, finishedBytes: await bytesPerJob() } }
 }
 
+/** Returns the CPU time per job of one backlog and of the maintenance after it. */
+async function drainAndMaintain(options, worker, queue) {
+  const { server, jobs } = options
+  await queue.pause()
+  await fill(queue, options)
+  if ((await queue.unfinished()) !== jobs) throw new Error(`everyday: ${options.side} ran jobs of a paused queue`)
+  const serverCosts = await server.watch()
+  await worker.call('run')
+  for (let waits = 0; (await queue.unfinished()) > 0; waits += 1) {
+    if (waits === MAX_ACK_WAITS) throw new Error(`everyday: ${options.side} did not complete every job`)
+    await sleep(ACK_POLL_MS)
+  }
+  await worker.call('archive')
+  return { nodeCpu: (await worker.call('usage')).cpu / jobs, ...(await serverCosts(jobs)) }
+}
+
+/** One worker drains several backlogs. With `retain`, the warm-up fills the history, so each job replaces one. */
+async function drainRepeatedly(options) {
+  const { side, jobs, retain } = options
+  const backlogs = Math.max(MIN_WARM_UP_BACKLOGS, Math.ceil((retain ?? 0) / jobs)) + MEASURED_BACKLOGS
+  const queue = await SIDES[side].open(options)
+  const worker = startProcess(WORKER, options)
+  try {
+    await worker.call('prepare')
+    const emptyBytes = await storeBytes(options)
+    const all = []
+    while (all.length < backlogs) all.push(await drainAndMaintain(options, worker, queue))
+    const { enqueued, handled, completed } = await worker.call('counts')
+    prove('everyday, in the handler', handled, enqueued)
+    prove('everyday, in the store', completed, retain ?? enqueued)
+    const mean = (key) => all.slice(-MEASURED_BACKLOGS).reduce((sum, cost) => sum + cost[key], 0) / MEASURED_BACKLOGS
+    const [nodeCpu, serverCpu] = [mean('nodeCpu'), mean('serverCpu')]
+    const finishedBytes = ((await storeBytes(options)) - emptyBytes) / completed
+    return { value: (nodeCpu + serverCpu) / 1_000, extra: { nodeCpu, serverCpu, finishedBytes } }
+  } finally {
+    await Promise.all([worker.stop(), queue.close()])
+  }
+}
+
 export function run(options, side = 'holdfast') {
   const { server, store, mode } = options
   if (server?.pid === null) throw new Error('everyday cannot read the CPU time of a PostgreSQL server given with --url')
   const ofSide = { ...options, side }
+  if (mode === 'warm') return drainRepeatedly(ofSide)
   if (mode === 'life') return wholeLife(ofSide)
   if (mode === 'separate') return withProducer(ofSide, (producer) => inNewProcess(ofSide, producer))
   return mode === 'backlog' && store !== 'memory' ? drainBacklog(ofSide) : inNewProcess(ofSide)

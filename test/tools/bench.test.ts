@@ -58,17 +58,31 @@ const reportOf = (ours: number, theirs: number, fields = {}) => ({
   },
 })
 
+const NOBODY = 'no rival'
+const BULLMQ = '**tuned BullMQ** (local latency)'
+
 test.each([
-  [2, 1, 'ms p50', '0.50', ' |  | tuned BullMQ'],
-  [2, 1, 'jobs/s', '2.00', 'tuned BullMQ |  | '],
-  [2, 1, 'calls/s', '0.50', ' |  | tuned BullMQ'],
-  [1.004, 1.096, 'ms p50', '1.10', 'tuned BullMQ |  | '],
-  [1, 1.09, 'ms p50', '1.09 (tie)', ' | tuned BullMQ | '],
-  [1.09, 1, 'ms p50', '0.92 (tie)', ' | tuned BullMQ | '],
-])('%f against %f %s has the ratio %s, and the summary agrees', (ours, theirs, unit, ratio, winners) => {
+  [2, 1, 'ms p50', '0.50', NOBODY, BULLMQ],
+  [2, 1, 'jobs/s', '2.00', BULLMQ, NOBODY],
+  [2, 1, 'calls/s', '0.50', NOBODY, BULLMQ],
+  [1.004, 1.096, 'ms p50', '1.10', BULLMQ, NOBODY],
+  [1, 1.09, 'ms p50', '1.09 (tie)', NOBODY, NOBODY],
+  [1.09, 1, 'ms p50', '0.92 (tie)', NOBODY, NOBODY],
+])('%f against %f %s has the ratio %s, and the summary agrees', (ours, theirs, unit, ratio, beaten, better) => {
   const files = filesOf({ 'redis/latency': reportOf(ours, theirs, { unit }) }, root)
   expect(files['docs/performance.md']).toContain(`${unit} | ${ratio} |`)
-  expect(files['docs/performance.md']).toContain(`| Latency | ${winners} |`)
+  expect(files['docs/performance.md']).toContain(`Holdfast beats ${beaten}.\n- On Redis, it loses to ${better}.`)
+})
+
+test('the summary qualifies a subject whose rows disagree, and keeps the stores apart', () => {
+  const rows = {
+    'redis/media/single': reportOf(1, 2),
+    'redis/media/cluster': reportOf(1, 1),
+    'postgres/latency': reportOf(2, 1),
+  }
+  const page = filesOf(rows, root)['docs/performance.md']
+  expect(page).toContain('On Redis, Holdfast beats **tuned BullMQ** (some rows of large compute jobs).')
+  expect(page).toContain(`On PostgreSQL, it beats ${NOBODY}, but loses to ${BULLMQ}.`)
 })
 
 test('each row names the commit and the machine that it was measured on', () => {
@@ -85,15 +99,17 @@ test('each row names the commit and the machine that it was measured on', () => 
 })
 
 test.each([
-  ['redis/media/cluster', 'Compute jobs', 'Large compute jobs with the archive'],
-  ['redis/cold-producer', 'Everyday jobs', 'Startup time'],
+  ['redis/media/cluster', 'Compute jobs', 'large compute jobs'],
+  ['redis/cold-producer', 'Everyday jobs', 'startup time'],
   ['redis/everyday/low-rate', 'Everyday jobs', 'CPU time at low rates'],
-  ['redis/everyday/life', 'Everyday jobs', 'CPU time in a backlog'],
-  ['redis/latency/network', 'Empty handlers', 'Latency'],
+  ['redis/everyday/life', 'Everyday jobs', "a new worker's CPU time for a backlog"],
+  ['redis/everyday/retain-1000', 'Everyday jobs', "a warm worker's CPU time without the archive"],
+  ['redis/everyday/retain-6000', 'Everyday jobs', "a warm worker's CPU time with the archive"],
+  ['redis/latency/network', 'Empty handlers', 'latency across a network'],
 ])('the row %s is listed under "%s", and the summary calls it "%s"', (id, table, subject) => {
   const files = filesOf({ [id]: reportOf(2, 1) }, root)
   expect(files['docs/performance.md']).toContain(`| ${table} | Holdfast |`)
-  expect(files['docs/performance.md']).toContain(`| ${subject} |  |  | tuned BullMQ |`)
+  expect(files['docs/performance.md']).toContain(`loses to **tuned BullMQ** (${subject})`)
 })
 
 test.each([3_000, 30_000])('an everyday input of %i bytes is within a twentieth of that size', (bytes) => {
@@ -109,6 +125,13 @@ test('compute jobs run in processes, paired with bare piscina', () => {
     peer: { name: 'piscina' },
     ratio: expect.any(Number),
   })
+})
+
+test('compute jobs run with a blob store', () => {
+  const args = '--scenario compute --store sqlite --blobs --payload 300000 --jobs 2 --warmup 1 --runs 1'
+  const { status, stdout, stderr } = runBench(...args.split(' '))
+  expect(status, stderr).toBe(0)
+  expect(JSON.parse(stdout)).toMatchObject({ blobs: true, ours: { median: expect.any(Number) } })
 })
 
 test('--url rejects a Redis server with keys in any database, and restores the settings of an empty one', async () => {
