@@ -25,7 +25,9 @@ local function measure(set)
     local position = (clock.now_us % 1000 + sampled) * GOLDEN_RATIO % 1
     -- Once a queue has an archive, only its newest jobs are outside it.
     local rank = archive_bytes > 0 and -sampled or math.floor(position * count)
-    local job = hot_values.read(redis.call('ZRANGE', set, rank, rank)[1])
+    local id = redis.call('ZRANGE', set, rank, rank)[1]
+    local run = redis.call('HGET', Key.runs, id)
+    local job = run and ArchivePointer.is_absent(run) and hot_values.read(id, run)
     if job and job.bytes >= tonumber(job_bytes_min) then bytes = bytes + job.bytes end
   end
   return { count, math.floor(bytes / math.max(1, sampled)) }

@@ -5,7 +5,7 @@
 --! args:
 --!   bucket        the name of the bucket
 --!   leaves_marks  a `Flag`: whether to leave a `MovedMark` in place of each log and first checkpoint
---!   swap_count    as archive_read.lua has returned it
+--!   version       as archive_read.lua has returned it
 --! more args: per job, its id, its run record, its definition without the input, the `ValueName` of each other value
 --!   between commas, a letter per part, and then each part
 --! returns: the number of jobs moved
@@ -16,12 +16,11 @@ local clock = require('lib/clock')
 local permissions = require('lib/permissions')
 local buckets = require('archive/buckets')
 local hot_values = require('archive/hot_values')
+local values_version = require('archive/values_version')
 
 local ARGS_BEFORE_PARTS = 5
 
--- A rollback may have passed this queue after the client read the namespace's setting.
-if redis.call('HEXISTS', Key.meta, Meta.ARCHIVE_CLOSED) == 1 then return 0 end
-if (redis.call('HGET', Key.meta, Meta.SWAP_COUNT) or '') ~= swap_count then return 0 end
+if not values_version.allows_move(version) then return 0 end
 buckets.check_keys()
 AssertType.hash(Key.definitions)
 permissions.check(Key.meta, permissions.MOVE_COMMANDS)

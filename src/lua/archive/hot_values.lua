@@ -8,6 +8,7 @@ local checkpoint_headers = require('steps/checkpoint_headers')
 local SERIES_BYTES_MAX = 16 * 1024 * 1024
 local SERIES_FIELDS_MAX = 20000
 local LARGE_BYTES = 128 * 1024 -- from this size, copying a value through Lua costs more than a separate read
+local PLAIN_BYTES_MAX = 16 * 1024 -- up to this size, all values of a job share its main part (see parts.ts)
 
 local HASH_BY_KIND = {
   [ValueKind.OUTPUT] = Key.outputs,
@@ -18,6 +19,7 @@ local HASH_BY_KIND = {
   [ValueKind.CHECKPOINT] = Key.steps,
   [ValueKind.LIVE_OUTPUT] = Key.steps,
 }
+local PLAIN_KINDS = { ValueKind.OUTPUT, ValueKind.PROGRESS, ValueKind.LOG, ValueKind.FAILURE }
 local OTHER_SINGLE_KINDS = { ValueKind.PROGRESS, ValueKind.LOG, ValueKind.FAILURE, ValueKind.ATTEMPTS }
 
 -- HLEN also checks the type of each key, before the script writes.
@@ -32,12 +34,41 @@ local function locate(id, name)
   return hash, hash == Key.steps and name .. ' ' .. id or id .. ValueName.after_kind(name)
 end
 
--- Returns false unless the value is known to be large. The permission for HSTRLEN is optional.
-local can_measure = nil
+-- The permission for HSTRLEN is optional.
+local is_measuring_allowed = nil
+local function can_measure(id)
+  if is_measuring_allowed == nil then is_measuring_allowed = redis.acl_check_cmd('HSTRLEN', Key.definitions, id) end
+  return is_measuring_allowed
+end
+
+-- Returns false unless the value is known to be large.
 local function size_if_large(hash, id)
-  if can_measure == nil then can_measure = redis.acl_check_cmd('HSTRLEN', hash, id) end
-  local size = can_measure and redis.call('HSTRLEN', hash, id)
+  local size = can_measure(id) and redis.call('HSTRLEN', hash, id)
   return size and size >= LARGE_BYTES and size
+end
+
+local plain_hashes = {}
+for _, kind in ipairs(PLAIN_KINDS) do
+  if is_in_use[kind] then table.insert(plain_hashes, HASH_BY_KIND[kind]) end
+end
+
+local function has_steps(id)
+  local headers = redis.call('HMGET', Key.steps, StepField.HEADER .. id, output_headers.header_field(id))
+  return headers[1] or headers[2]
+end
+
+-- Returns the size of the definition and the values of a plain job, without reading them, and nil for any other job.
+-- A plain job is small, and has at most one field in each hash, which is named by its id.
+local function size_if_plain(id)
+  if not can_measure(id) then return nil end
+  if is_in_use[ValueKind.CHECKPOINT] and has_steps(id) then return nil end
+  if is_in_use[ValueKind.ATTEMPTS] and redis.call('HEXISTS', Key.history, id) == 1 then return nil end
+  local size = redis.call('HSTRLEN', Key.definitions, id)
+  for index = 1, #plain_hashes do
+    local hash = plain_hashes[index]
+    if size <= PLAIN_BYTES_MAX then size = size + redis.call('HSTRLEN', hash, id) end
+  end
+  return size <= PLAIN_BYTES_MAX and size or nil
 end
 
 local function add_size(job, name, size)
@@ -86,12 +117,10 @@ local function add_steps(job)
   end
 end
 
--- Returns nil unless the job is finished, intact and not archived. `values` has pairs of a `ValueName` and a value.
+-- Takes a finished, unarchived job. Returns nil if it is corrupt. `values` has pairs of a `ValueName` and a value.
 -- The first value is the whole definition, because cutting the input out of it would copy the input.
 -- A large definition or output is replaced by its size. With `skips_large`, the result is nil for such a job.
-local function read(id, skips_large)
-  local run = redis.call('HGET', Key.runs, id)
-  if not run or not ArchivePointer.is_absent(run) then return nil end
+local function read(id, run, skips_large)
   local definition_size = size_if_large(Key.definitions, id)
   local output_size = is_in_use[ValueKind.OUTPUT] and size_if_large(Key.outputs, id)
   if skips_large and (definition_size or output_size) then return nil end
@@ -116,4 +145,4 @@ local function read(id, skips_large)
   return job
 end
 
-return { locate = locate, read = read }
+return { locate = locate, read = read, size_if_plain = size_if_plain }

@@ -41,6 +41,7 @@ const DRAINING: Readonly<Record<string, string>> = {
   archive_drop: 'deletes archived values',
   archive_setting: 'an operator may need to turn the archive on just then; writes one short string',
   archive_write: 'replaces values with their compressed form',
+  archive_write_plain: 'replaces values with their compressed form',
   backlog_add: 'operators need to see the backlog just then; writes one bounded sample per interval',
   clock_mark: 'a queue that waits for a wrong time could never drain; writes one number',
   clock_repair: 'lets jobs run and finish; updates times in place',

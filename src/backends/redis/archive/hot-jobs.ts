@@ -1,22 +1,25 @@
 /**
  * Reads finished jobs that are not archived yet. Lua copies and hashes every string that it touches, so the script
- * returns only the size of a large input or output, and a plain `HGET` reads it. The two reads need not be atomic,
- * because `archive_write.lua` skips a job that has changed since the first.
+ * returns only the size of a large input or output, and an `HGET` reads it. One `HMGET` per hash reads the values of
+ * all plain jobs. The reads need not be atomic, because a write skips a job that has changed since the first.
  */
 import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
-import { ValueKind } from '../../../lua/key-map/records.ts'
+import { ArchivedDefinition, ValueKind } from '../../../lua/key-map/records.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { bufferOf, listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH } from '../session.ts'
 import type { QueueContext } from './buckets.ts'
-import { isArchivedDefinition } from './parts.ts'
 
 export interface HotJob {
   readonly id: string
   readonly run: Buffer
   readonly mayOutputExpire: boolean
-  /** The values by their `ValueName`. The input is the whole definition. */
+  /** Whether the job can be written in bulk (see `size_if_plain` in hot_values.lua). */
+  readonly isPlain: boolean
+  /** The definition without the input. */
+  head: string
+  /** The values by their `ValueName`. */
   readonly values: Map<string, Buffer>
   /** The values that were read separately. Nothing else uses their memory. */
   readonly largeValues: Buffer[]
@@ -26,10 +29,20 @@ export interface HotJobs {
   /** How many of the ids were read or skipped. */
   readonly readCount: number
   readonly jobs: readonly HotJob[]
-  readonly swapCount: string
+  /** See values_version.lua. */
+  readonly version: string
 }
 
 const HEAD_LINES = 3
+const LINE_FEED = 0x0a
+/** The script reads the values of other jobs in the same order, which becomes their order in a part. */
+const PLAIN_VALUES = [
+  [ValueKind.INPUT, Key.definitions],
+  [ValueKind.OUTPUT, Key.outputs],
+  [ValueKind.PROGRESS, Key.progress],
+  [ValueKind.LOG, Key.logs],
+  [ValueKind.FAILURE, Key.failures],
+] as const
 
 export async function readHotJobs(
   context: QueueContext,
@@ -38,15 +51,29 @@ export async function readHotJobs(
 ): Promise<HotJobs> {
   const { session, queue } = context
   const args = [jobBytesMin, BATCH.bytes, session.archivesLargeJobs ? Flag.OFF : Flag.ON, ...ids]
-  const [readCount, rows, swapCount] = listOf(await session.run('archive_read', queue, args))
-  const jobs = await Promise.all(listOf(rows).map((row) => toJob(context, listOf(row))))
-  return { readCount: numberOf(readCount), jobs: jobs.filter((job) => job !== null), swapCount: textOf(swapCount) }
+  const [readCount, rows, version] = listOf(await session.run('archive_read', queue, args))
+  const found = listOf(rows).map(listOf)
+  const jobs = found.map(toJob)
+  const plainJobs = jobs.filter(({ isPlain }) => isPlain)
+  const reads = jobs.flatMap((job, index) => (job.isPlain ? [] : addValues(context, job, listOf(found[index]?.[3]))))
+  await Promise.all([addPlainValues(context, plainJobs), ...reads])
+  // The script has counted the head of a plain job as a value.
+  const wanted = jobs.filter((job) => splitDefinition(job) && (!job.isPlain || bytesOf(job) >= jobBytesMin))
+  return { readCount: numberOf(readCount), jobs: wanted, version: textOf(version) }
 }
 
-/** Returns null if a large value has changed or is corrupt. */
-async function toJob({ session, queue }: QueueContext, row: readonly RedisReply[]): Promise<HotJob | null> {
-  const [id, run, mayOutputExpire, pairs] = [textOf(row[0]), bufferOf(row[1]), row[2] === 1, listOf(row[3])]
-  const job: HotJob = { id, run, mayOutputExpire, values: new Map(), largeValues: [] }
+const toJob = (row: readonly RedisReply[]): HotJob => ({
+  id: textOf(row[0]),
+  run: bufferOf(row[1]),
+  mayOutputExpire: row[2] === 1,
+  isPlain: row[3] === undefined,
+  head: '',
+  values: new Map(),
+  largeValues: [],
+})
+
+/** A job that has lost a large value ends up without any values. */
+async function addValues({ session, queue }: QueueContext, job: HotJob, pairs: readonly RedisReply[]): Promise<void> {
   const largeNames: string[] = []
   for (let index = 0; index < pairs.length; index += 2) {
     const [name, valueOrSize] = [textOf(pairs[index]), pairs[index + 1]]
@@ -55,21 +82,45 @@ async function toJob({ session, queue }: QueueContext, row: readonly RedisReply[
   }
   const reads = largeNames.map(async (name) => {
     const key = session.keys(queue).key(name === ValueKind.INPUT ? Key.definitions : Key.outputs)
-    return { name, value: await session.servers.command('HGET', key, [key, id]) }
+    return { name, value: await session.servers.command('HGET', key, [key, job.id]) }
   })
   for (const { name, value } of await Promise.all(reads)) {
-    if (!Buffer.isBuffer(value) || (name === ValueKind.INPUT && !isHotDefinition(value))) return null
+    if (!Buffer.isBuffer(value)) return job.values.clear()
     job.values.set(name, value)
     job.largeValues.push(value)
   }
-  return job
 }
 
-/** Another process may have archived the job. If it also moves the job back, the write cannot notice either change. */
-function isHotDefinition(definition: Buffer): boolean {
-  for (let line = 0, end = -1; line < HEAD_LINES; line += 1) {
-    end = definition.indexOf('\n', end + 1)
-    if (end === -1) return false
+async function addPlainValues({ session, queue }: QueueContext, jobs: readonly HotJob[]): Promise<void> {
+  if (jobs.length === 0) return
+  const ids = jobs.map(({ id }) => id)
+  const reads = PLAIN_VALUES.map(async ([kind, role]) => {
+    const key = session.keys(queue).key(role)
+    return { kind, column: listOf(await session.servers.command('HMGET', key, [key, ...ids])) }
+  })
+  for (const { kind, column } of await Promise.all(reads)) {
+    column.forEach((value, index) => {
+      if (value !== null) jobs[index]?.values.set(kind, bufferOf(value))
+    })
   }
-  return !isArchivedDefinition(definition)
+}
+
+function bytesOf({ values }: HotJob): number {
+  let bytes = 0
+  for (const value of values.values()) bytes += value.length
+  return bytes
+}
+
+/** Replaces the definition by its head and its input. Returns false if it is missing, corrupt or already archived. */
+function splitDefinition(job: HotJob): boolean {
+  const definition = job.values.get(ValueKind.INPUT)
+  if (definition === undefined) return false
+  let headBytes = 0
+  for (let line = 0; line < HEAD_LINES; line += 1) {
+    headBytes = definition.indexOf(LINE_FEED, headBytes) + 1
+    if (headBytes === 0) return false
+  }
+  job.head = definition.toString('utf8', 0, headBytes)
+  job.values.set(ValueKind.INPUT, definition.subarray(headBytes))
+  return headBytes < definition.length || !job.head.endsWith(ArchivedDefinition.END)
 }

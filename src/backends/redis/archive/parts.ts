@@ -19,11 +19,18 @@ export interface Pointer {
 
 const SHARED_VALUE_BYTES_MAX = 16_384
 const POINTER = /^(?:[^|]*\|){5}[^|@]*@(\w+)\.([a-z]*)\|/
+const UP_TO_DURATION = /^(?:[^|]*\|){5}[^|@]*/
 
 /** Returns null if the job of this run record is not archived. */
 export function pointerOf(run: string | null): Pointer | null {
   const [, bucket, letters = ''] = POINTER.exec(run ?? '') ?? []
   return bucket === undefined ? null : { bucket, letters }
+}
+
+/** Does what archive_write.lua does to a run record. `bulk.test.ts` compares the two. */
+export function withPointer(run: string, { bucket, letters }: Pointer): string {
+  const [before = ''] = UP_TO_DURATION.exec(run) ?? []
+  return `${before}@${bucket}.${letters}${run.slice(before.length)}`
 }
 
 export function digestOf(pieces: readonly Buffer[]): string {
@@ -39,6 +46,9 @@ export function inputOf(definition: Buffer): Buffer {
 
 export const isArchivedDefinition = (definition: Buffer): boolean =>
   inputOf(definition).length === 0 && definition.toString('latin1').endsWith(ArchivedDefinition.END)
+
+/** Takes a definition without its input, as `ArchivedDefinition.of` does in Lua. */
+export const toArchivedDefinition = (head: string): string => head.slice(0, -1) + ArchivedDefinition.END
 
 /** Turns the definition of an archived job back into an ordinary definition. */
 export const withInput = (definition: Buffer, input: Buffer = Buffer.alloc(0)): Buffer =>
