@@ -26,7 +26,6 @@ import { type JobRow, recordAttempt } from './row.ts'
 export interface StoreAccess {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: InFlightSet<JobRow>
-  readonly expiring: Set<JobRow>
   readonly queues: ReadonlyMap<string, Queue>
   readonly dependencies: Dependencies
   readonly streams: Streams

@@ -3,8 +3,7 @@
  * deadline or whose type no worker handles.
  */
 
-import { isTerminal, type JobId, type TerminalState } from '../../../core/job.ts'
-import { groupBy } from '../../../core/values/chunks.ts'
+import { isTerminal, type JobId, TERMINAL_STATES, type TerminalState } from '../../../core/job.ts'
 import {
   DEFERRED_TYPES_MAX,
   FINISHED_PAGE_SIZE,
@@ -20,6 +19,7 @@ import { parsePurgeCursor, toPurgeCursor } from '../../shared/cursor.ts'
 import { countsIn, deadRetentionIn, finishOrder } from '../../shared/retention.ts'
 import { deadLetter } from '../jobs/ack.ts'
 import type { StoreAccess } from '../jobs/control.ts'
+import type { JobFilter } from '../jobs/job-index.ts'
 import type { Queue } from '../jobs/queue.ts'
 import type { JobRow } from '../jobs/row.ts'
 
@@ -47,29 +47,35 @@ export function maintain(store: StoreAccess, request: Request<'store.maintain'>,
 export const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
   queue.skippedTypes().map((type) => ({ queue: queue.name, type }))
 
+/** Returns when a job or its output expires, whichever is first, or Infinity. */
+export const expiryOf = ({ view }: JobRow): number =>
+  view.finishedAt === null ? Infinity : Math.min(view.keepUntil ?? Infinity, view.outputUntil ?? Infinity)
+
+function* expiredRows(queues: Iterable<Queue>, until: number): Generator<JobRow, undefined> {
+  for (const { index } of queues) yield* index.expired(until, expiryOf)
+}
+
 function prune(
-  { jobs, expiring, dependencies: { parents }, forget, holdsSequence }: StoreAccess,
+  { queues, dependencies: { parents }, forget, holdsSequence }: StoreAccess,
   { limit, retentionCounts, pruneUntil = Infinity }: Request<'store.maintain'>,
   now: number,
 ) {
   let pruned = 0
   let outputsDropped = 0
   const until = Math.min(now, pruneUntil)
-  for (const row of expiring) {
+  for (const row of expiredRows(queues.values(), until)) {
     if (pruned + outputsDropped >= limit) break
-    const isExpired = isPast(row.run.keepUntil, until)
-    if ((isExpired || isPast(row.run.outputUntil, until)) && parents.isPinned(row.definition.id, now)) continue
-    if (isExpired) {
+    if (parents.isPinned(row.definition.id, now)) continue
+    if (isPast(row.run.keepUntil, until)) {
       forget(row)
       pruned += 1
-    } else if (isPast(row.run.outputUntil, until)) {
+    } else {
       row.run.output = null
       row.run.outputUntil = null
-      if (row.run.keepUntil === null) expiring.delete(row)
       outputsDropped += 1
     }
   }
-  for (const row of retentionCounts === undefined ? [] : findExcessJobs(jobs.values(), retentionCounts, now)) {
+  for (const row of retentionCounts === undefined ? [] : findExcessJobs(queues.values(), retentionCounts, now)) {
     if (pruned + outputsDropped >= limit) break
     if (finishOrder(row.updatedAt, now) > pruneUntil) continue
     if (holdsSequence(row) || parents.isPinned(row.definition.id, now)) continue
@@ -84,7 +90,7 @@ export function expire(store: StoreAccess, { ids, state }: Request<'job.expire'>
     const row = store.jobs.get(id)
     if (row?.state !== state || store.holdsSequence(row)) continue
     row.run.keepUntil = now
-    store.expiring.add(row)
+    row.page?.markExpiring(now)
   }
   return {}
 }
@@ -94,9 +100,9 @@ export function readFinished(
   { queue, state, after }: Request<'queue.finished'>,
   now: number,
 ): Reply<'queue.finished'> {
-  const rows = [...store.jobs.values()]
-    .filter((row) => row.state === state && row.definition.queue === queue && row.sequence > (after ?? -1))
-    .slice(0, FINISHED_PAGE_SIZE)
+  const rows: JobRow[] = []
+  for (const row of store.queues.get(queue)?.index.oldest(inState(state), after ?? -1) ?? [])
+    if (rows.push(row) === FINISHED_PAGE_SIZE) break
   return {
     jobs: rows.map((row) => ({
       seq: row.sequence,
@@ -109,6 +115,8 @@ export function readFinished(
     nowMs: now,
   }
 }
+
+const inState = (state: TerminalState): JobFilter => ({ states: [state], type: null, before: Infinity })
 
 const isPast = (until: number | null, now: number): boolean => until !== null && until <= now
 
@@ -177,18 +185,19 @@ export function purge(
   return reply(null)
 }
 
-/** Returns the oldest finished jobs that exceed the retention count for their queue and state. Scans every row. */
-function findExcessJobs(rows: Iterable<JobRow>, counts: RetentionCounts, now: number): readonly JobRow[] {
-  const finished = [...rows].filter(({ state }) => isTerminal(state))
-  const groups = groupBy(finished, ({ state, definition }) => `${state}\n${definition.queue}`)
-  return [...groups.values()].flatMap((group) => {
-    const [{ state, definition }] = group
-    const limits = countsIn(counts, definition.queue)
-    const maxJobs = limits?.[state as TerminalState] ?? null
-    if (maxJobs === null) return []
-    return group
-      .toSorted((a, b) => finishOrder(a.updatedAt, now) - finishOrder(b.updatedAt, now) || a.sequence - b.sequence)
-      .slice(0, Math.max(0, group.length - maxJobs))
-      .filter((row) => limits?.types?.includes(row.definition.type) ?? true)
+/** Returns the oldest finished jobs that exceed the retention count for their queue and state. */
+function findExcessJobs(queues: Iterable<Queue>, counts: RetentionCounts, now: number): readonly JobRow[] {
+  return [...queues].flatMap(({ name, index }) => {
+    const limits = countsIn(counts, name)
+    if (limits === null) return []
+    const stored = index.counts()
+    return TERMINAL_STATES.flatMap((state) => {
+      const excess = stored[state] - (limits[state] ?? Infinity)
+      if (excess <= 0) return []
+      return [...index.oldest(inState(state), -1)]
+        .sort((a, b) => finishOrder(a.updatedAt, now) - finishOrder(b.updatedAt, now) || a.sequence - b.sequence)
+        .slice(0, excess)
+        .filter((row) => limits.types?.includes(row.definition.type) ?? true)
+    })
   })
 }
