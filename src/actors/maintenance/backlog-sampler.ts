@@ -23,7 +23,9 @@ export async function sampleBacklog({ backend, warn }: Pick<ActorServices, 'back
 
 async function countBacklogs(backend: BackendActor): Promise<readonly QueueBacklog[]> {
   const count = async (queues: readonly string[] | null, atMost: number): Promise<readonly QueueBacklog[]> =>
-    (await backend.ask('queue.stats', { queues, atMost })).queues.map((stats) => backlogOf(stats, atMost))
+    (await backend.ask('queue.stats', { queues, atMost, withoutFinished: true })).queues.map((stats) =>
+      backlogOf(stats, atMost),
+    )
   const quick = await count(null, QUICK_COUNT)
   const large = quick.filter(({ isCapped }) => isCapped).map(({ queue }) => queue)
   const share = Math.max(FULL_COUNT.perQueueMin, Math.floor(FULL_COUNT.total / large.length))

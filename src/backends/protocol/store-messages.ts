@@ -302,8 +302,13 @@ export interface MemoryReport {
 export interface StoreProtocol {
   /** `queues: null` selects every queue that has a job or a policy. */
   'queue.stats': {
-    /** If a store must count jobs one by one, it may stop after `atMost` and report `atMost + 1`. */
-    request: { readonly queues: readonly string[] | null; readonly atMost?: number }
+    request: {
+      readonly queues: readonly string[] | null
+      /** If a store must count jobs one by one, it may stop after `atMost` and report `atMost + 1`. */
+      readonly atMost?: number
+      /** Such a store may then also leave out the finished jobs, and the queues that have no others. */
+      readonly withoutFinished?: true
+    }
     reply: { readonly queues: readonly QueueStats[] }
   }
   /**

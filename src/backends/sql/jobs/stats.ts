@@ -14,7 +14,7 @@ const noJobs = (): Record<JobState, number> =>
 const canStart = ({ state, run_at, now }: HeadRow): boolean =>
   state === 'queued' || ((state === 'scheduled' || state === 'retry_wait') && run_at <= now)
 
-export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'queue.stats'>> {
+export function* stats({ queues, atMost, withoutFinished }: Request<'queue.stats'>): Plan<Reply<'queue.stats'>> {
   const policies = yield* read<{ queue: string; paused: number }>('queue_list', [{}])
   const paused = new Set(policies.filter((policy) => policy.paused === 1).map(({ queue }) => queue))
   const countsByQueue = new Map((queues ?? policies.map(({ queue }) => queue)).map((queue) => [queue, noJobs()]))
@@ -23,7 +23,7 @@ export function* stats({ queues, atMost }: Request<'queue.stats'>): Plan<Reply<'
   const oldestAgeByQueue = new Map<string, number>()
   const dueByQueue = new Map<string, DueCounts>()
   const replayedByQueue = new Map<string, number>()
-  for (const { queue, state, jobs, oldest_ms, due } of yield* countRows(queues, maxCount)) {
+  for (const { queue, state, jobs, oldest_ms, due } of yield* countRows(queues, maxCount, withoutFinished)) {
     if (state === 'replayed') {
       replayedByQueue.set(queue, jobs)
       continue
@@ -66,7 +66,15 @@ interface CountRow {
 }
 
 /** One state may have several rows. Counts that need a scan stop at `maxCount` per row. */
-export const countRows = (queues: readonly string[] | null, maxCount: number): Plan<readonly CountRow[]> =>
+export const countRows = (
+  queues: readonly string[] | null,
+  maxCount: number,
+  withoutFinished = false,
+): Plan<readonly CountRow[]> =>
   read<CountRow>('stats_count', [
-    { queues_json: queues === null ? null : JSON.stringify([...new Set(queues)]), limit: maxCount },
+    {
+      queues_json: queues === null ? null : JSON.stringify([...new Set(queues)]),
+      limit: maxCount,
+      without_finished: Number(withoutFinished),
+    },
   ])

@@ -43,7 +43,7 @@ function* lockTopic(queue: string): Plan<TopicLayout | null> {
 function* register({ topic: queue, partitions }: TopicChange): Plan<void> {
   if ((yield* lockTopic(queue)) !== null) return
   const counts = yield* read<{ state: string; jobs: number }>('stats_count', [
-    { queues_json: JSON.stringify([queue]), limit: 1 },
+    { queues_json: JSON.stringify([queue]), limit: 1, without_finished: 1 },
   ])
   if (counts.some(({ state, jobs }) => jobs > 0 && state !== 'replayed' && !isTerminal(readState(state, queue)))) return
   yield* defer(change('topic_add', [{ queue, partitions }]))

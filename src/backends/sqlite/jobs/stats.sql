@@ -11,7 +11,8 @@
 -- - `oldest_ms`: how long the oldest job has been able to run, or NULL. The caller computes it separately for topics.
 -- - `due`: the number of delayed jobs whose time has come.
 --
--- Each `_queue` CTE lists the queues in which to count one kind of job.
+-- Each `_queue` CTE lists the queues in which to count one kind of job. If `without_finished` is 1, the finished jobs
+-- are not counted, so the cost does not depend on the history.
 WITH RECURSIVE ready_queue AS MATERIALIZED (
   @queues_to_count(holdfast_job INDEXED BY holdfast_job_ready, state = 'queued' AND parked = 0)
 ),
@@ -49,7 +50,9 @@ waiting_queue AS MATERIALIZED (
   @queues_to_count(holdfast_child INDEXED BY holdfast_child_queue, true)
 ),
 archive_queue AS MATERIALIZED (
-  @queues_to_count(holdfast_archive INDEXED BY holdfast_archive_by_queue, true)
+  SELECT queue
+  FROM (@queues_to_count(holdfast_archive INDEXED BY holdfast_archive_by_queue, true))
+  WHERE :without_finished = 0
 )
 -- Ready and finished jobs can be very many. The caller passes Number.MAX_SAFE_INTEGER for no limit, and counting
 -- without the subquery then takes a third less time.
