@@ -92,6 +92,7 @@ export const Key = {
   keyspace: 'keyspace', // string: the layout version, and whether the archive is on
   provisional_keyspace: 'keyspace:provisional', // string: applies while `keyspace` is absent
   shortened_history: 'shortened_history', // string: `<time> <age of the newest job>` of the last early deletion
+  recheck_position: 'recheck_position', // string: `<queue> <set> <score>`, where the archive's pass continues
   refused_bytes: 'refused_bytes', // string: the memory that the last refused enqueue needs, until there is room
   queues: 'lanes', // sorted set: queue names, by last use
   topics: 'topics', // sorted set: topic names, by last use

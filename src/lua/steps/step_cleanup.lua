@@ -54,7 +54,8 @@ local function keep_or_delete(member)
   return false
 end
 
--- Deletes the data of jobs that no longer exist. Returns whether there may be more.
+-- Deletes the data of jobs that no longer exist. Returns whether there may be more to delete. After a page
+-- without such data, the next page waits for the next round, so an idle round costs the same at any history.
 local function sweep()
   local SCAN_MAX = 500
   local due_members = redis.call('ZRANGEBYSCORE', Key.step_index, '-inf', clock.now, 'LIMIT', 0, SCAN_MAX)
@@ -64,7 +65,8 @@ local function sweep()
     if keep_or_delete(member) then bulk.add_pair(postponed, sweep_limits.next_sweep_at, member) end
   end
   bulk.write('ZADD', Key.step_index, postponed)
-  return not sweep_limits.can_delete() or #due_members == SCAN_MAX
+  local has_deleted = #postponed < 2 * #due_members
+  return not sweep_limits.can_delete() or (#due_members == SCAN_MAX and has_deleted)
 end
 
 return { drop = drop, sweep = sweep }

@@ -14,17 +14,26 @@ import {
 } from '../../archive.ts'
 import type { StoreCondition } from '../../protocol/index.ts'
 import { nonEmptyQueues } from '../jobs/lease.ts'
-import { effectQueuesKey, keyspaceKey, provisionalKeyspaceKey, SCAN_FENCE_QUEUE, shortenedHistoryKey } from '../key.ts'
+import {
+  effectQueuesKey,
+  keyspaceKey,
+  provisionalKeyspaceKey,
+  recheckPositionKey,
+  SCAN_FENCE_QUEUE,
+  shortenedHistoryKey,
+} from '../key.ts'
 import { formatKeyspace, parseKeyspace } from '../keyspace.ts'
 import { listWorkers } from '../maintenance/workers.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { optionalNumber, optionalText } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
+import { auditBuckets } from './audit.ts'
 import { emptyTrash, listBuckets, type QueueContext } from './buckets.ts'
 import { shortenHistory } from './full-server.ts'
 import { MemoryPressure, memoryOf, REUSE_MS_PER_QUEUE, USED_SHARE } from './memory-pressure.ts'
 import { restoreBucket } from './move.ts'
-import { archiveQueue, FINISHED_SETS, HISTORY_BYTES_MIN, measureHistory } from './queue-archiver.ts'
+import { type ArchivedQueue, archiveQueue, FINISHED_SETS, HISTORY_BYTES_MIN, measureHistory } from './queue-archiver.ts'
+import { recheck } from './recheck.ts'
 
 type LargeHistories = NonNullable<StoreCondition['largeHistories']>
 
@@ -35,6 +44,7 @@ const RESTORE_TRIES_MAX = 100
 
 export class RedisArchive implements Archive {
   readonly pressure: MemoryPressure
+  private readonly lastWalks = new Map<string, string>()
   private measured: { readonly at: number; readonly histories: Promise<LargeHistories> } | null = null
 
   constructor(
@@ -56,7 +66,7 @@ export class RedisArchive implements Archive {
     if (!(await this.confirmOn())) await this.setScanFence(true)
     for (const queue of await this.registry.list()) await this.setClosed(queue, Flag.OFF)
     await this.setState('on')
-    return this.archiveQueues(() => Promise.resolve(true))
+    return this.archiveQueues(() => Promise.resolve(true), true)
   }
 
   async turnOff(): Promise<number> {
@@ -71,11 +81,12 @@ export class RedisArchive implements Archive {
     if (!(await this.setState('off', state))) await this.rejectIfOn()
     await this.setScanFence(false)
     await this.set(shortenedHistoryKey(this.session.namespace), '')
+    await this.set(recheckPositionKey(this.session.namespace), '')
     return restoredCount
   }
 
   async maintain(proceed: () => Promise<boolean>): Promise<void> {
-    await this.archiveQueues(proceed)
+    await this.archiveQueues(proceed, false)
   }
 
   get isUnlimited(): boolean {
@@ -128,29 +139,33 @@ export class RedisArchive implements Archive {
   }
 
   /** Tries every queue before it rejects, so that one damaged queue does not stop the others. */
-  private async archiveQueues(proceed: () => Promise<boolean>): Promise<number> {
+  private async archiveQueues(proceed: () => Promise<boolean>, isComplete: boolean): Promise<number> {
     // A rollback changes the state before it lists the queues, so it closes every queue of this list.
     const queues = await this.registry.listAvailable()
     const state = await this.state()
     if (state === 'off') return 0
-    const { random, confirmOn } = this
+    const { session, random, confirmOn, lastWalks } = this
     const leavesMarks = await this.mayHaveEarlierClients()
+    const hasLittleRoom = this.pressure.newRoomCheck()
+    const round = { random, proceed, confirmOn, leavesMarks, isComplete, hasLittleRoom, lastWalks }
     const errors: unknown[] = []
-    let movedCount = 0
+    const onError = (error: unknown): undefined => {
+      if ((error as HoldfastError).retryable) throw error
+      errors.push(error)
+    }
+    const archived: ArchivedQueue[] = []
     for (const context of await this.withHistory(queues)) {
       if (!(await proceed())) break
       const isUrgent = this.pressure.overrunQueues.has(context.queue)
-      try {
-        // A rollback can stay interrupted for long, and retention must still free memory.
-        if (state === 'restoring') await emptyTrash(context)
-        else movedCount += await archiveQueue({ ...context, random, proceed, confirmOn, leavesMarks, isUrgent })
-      } catch (error) {
-        if ((error as HoldfastError).retryable) throw error
-        errors.push(error)
-      }
+      // A rollback can stay interrupted for long, and retention must still free memory.
+      const work = state === 'restoring' ? emptyTrash(context) : archiveQueue({ ...context, ...round, isUrgent })
+      const queue = await work.catch(onError)
+      if (queue) archived.push(queue)
     }
+    if (!isComplete) await recheck(session, archived, onError)
+    await auditBuckets(session, archived, onError)
     if (errors.length > 0) throw errors[0]
-    return movedCount
+    return archived.reduce((sum, { movedCount }) => sum + movedCount, 0)
   }
 
   private async restoreQueue(context: QueueContext): Promise<number> {

@@ -65,9 +65,14 @@ async function drop(context: QueueContext, bucket: string, isAudit: boolean, fie
   if ((await run()) === 0 && (await context.session.detectTopic(context.queue))) await run()
 }
 
-/** Deletes the parts whose jobs were deleted without the trash: by hand, or by a release that has no archive. */
-export async function auditBucket(context: QueueContext, bucket: string): Promise<void> {
-  await drop(context, bucket, true, (await readBucket(context, bucket)).keys())
+/**
+ * Deletes the parts whose jobs were deleted without the trash: by hand, or by a release that has no archive. Returns the
+ * number of parts that it has checked.
+ */
+export async function auditBucket(context: QueueContext, bucket: string): Promise<number> {
+  const parts = await readBucket(context, bucket)
+  await drop(context, bucket, true, parts.keys())
+  return parts.size
 }
 
 /** Deletes the archived values of the jobs that have been deleted. */

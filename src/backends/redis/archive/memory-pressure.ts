@@ -23,6 +23,9 @@ const REFUSED_BYTES_MAX = 4 * 2 ** 20
 /** Above this share of the limit, each change by this step shows that the server may fill up before the next check. */
 const CHANGE = { aboveShare: 0.7, step: 0.02 } as const
 
+/** From this share of the limit, jobs that have finished late are compressed before history may have to be deleted. */
+const LITTLE_ROOM_SHARE = 0.7
+
 type ServerQueues = readonly [string, ...string[]]
 
 /** `allkeys-*` does not count, because such a server would make room by evicting jobs. */
@@ -71,6 +74,19 @@ export class MemoryPressure {
     this.isUnlimited = limitBytes === Infinity
     if ((usedShare ?? 0) <= USED_SHARE.low) this.overrunQueues.clear()
     return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
+  }
+
+  /** Returns a check for one round, which reads each server once. A server that hides its room may have little. */
+  newRoomCheck(): (queue: string) => Promise<boolean> {
+    const { session } = this
+    const shareByNode = new Map<string | undefined, number>()
+    return async (queue) => {
+      const node = session.servers.nodeOf?.(session.keys(queue).key(Key.meta))
+      // The check for a full server reports a failed read.
+      const share = shareByNode.get(node) ?? (await memoryOf({ session, queue }).catch(() => null))?.usedShare ?? 1
+      shareByNode.set(node, share)
+      return share >= LITTLE_ROOM_SHARE
+    }
   }
 
   /** If the usage does not show when to stop, `keptShare` does: the share of the completed jobs that remains. */

@@ -1,13 +1,12 @@
 /**
- * Chooses the jobs of a queue to archive. It stores no cursor: a walk goes from newer jobs to older ones, until a page
- * has nothing to move. Finished jobs are listed in enqueue order, so a job that finishes late can be anywhere. Walks
- * from random places find such jobs, and the rest of an interrupted walk.
+ * Chooses the jobs of a queue to archive. A walk goes from newer jobs to older ones, until a page has nothing to move.
+ * Finished jobs are listed in enqueue order, so a job that finishes late can be anywhere. The pass in `recheck.ts` finds
+ * such jobs, and the rest of an interrupted walk. On a server with little room, walks from random places find them sooner.
  */
 import type { Random } from '../../../core/random.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { listOf, numberOf, optionalText, textOf } from '../reply.ts'
-import { serverTimeMs } from '../session.ts'
-import { auditBucket, emptyTrash, listBuckets, type QueueContext } from './buckets.ts'
+import { emptyTrash, type QueueContext } from './buckets.ts'
 import { archiveJobs, JOB_BYTES_MIN, type MoveContext } from './move.ts'
 
 /** A queue starts an archive once the values of its finished jobs are this large. */
@@ -17,10 +16,9 @@ export const FINISHED_SETS: readonly string[] = [Key.completed, Key.cancelled, K
 const NEWEST = { jobs: 1_000, bytes: 1_000_000 } as const
 /** Replaces both sizes in an urgent round. */
 const URGENT_BYTES = 100_000
-const PAGE_JOBS = 250
-/** A round checks this share of a queue's history for jobs that have finished late. */
+export const PAGE_JOBS = 250
+/** On a server with little room, a round checks this share of a queue's history for jobs that have finished late. */
 const RECHECKED_SHARE = 1 / 30
-const AUDIT = { everyMs: 86_400_000, bucketsPerRound: 20 } as const
 
 export interface History {
   readonly archiveBytes: number
@@ -40,48 +38,91 @@ export async function measureHistory({ session, queue }: QueueContext): Promise<
   return { archiveBytes: numberOf(archiveBytes), bucketCount: numberOf(bucketCount), estimatedBytes, sets }
 }
 
-interface Round extends MoveContext {
-  /** A small server reaches its ceiling long before a queue has `HISTORY_BYTES_MIN`. */
-  readonly isUrgent: boolean
-  readonly random: Random
+export interface QueueRound extends MoveContext {
   readonly proceed: () => Promise<boolean>
-  readonly confirmOn: () => Promise<boolean>
 }
 
-/** Returns the number of jobs that it has archived. */
-export async function archiveQueue(round: Round): Promise<number> {
+interface Round extends QueueRound {
+  /** A small server reaches its ceiling long before a queue has `HISTORY_BYTES_MIN`. */
+  readonly isUrgent: boolean
+  /** Set if the walk must read every page. */
+  readonly isComplete: boolean
+  readonly random: Random
+  readonly confirmOn: () => Promise<boolean>
+  readonly hasLittleRoom: (queue: string) => Promise<boolean>
+  /** By set: its size and the start of the last walk in this process. The same walk would find nothing to move. */
+  readonly lastWalks: Map<string, string>
+}
+
+/** The jobs of a finished set that belong in the archive. */
+export interface OlderJobs {
+  readonly role: string
+  /** The score of the newest one. */
+  readonly from: string
+}
+
+export interface ArchivedQueue {
+  readonly round: QueueRound
+  readonly movedCount: number
+  readonly older: readonly OlderJobs[]
+  readonly hasJobs: boolean
+  readonly hasLittleRoom: boolean
+}
+
+/** Returns null if the queue is too small for an archive. */
+export async function archiveQueue(round: Round): Promise<ArchivedQueue | null> {
   const { bucketCount, estimatedBytes, sets } = await measureHistory(round)
   const bytesMin = round.isUrgent ? URGENT_BYTES : HISTORY_BYTES_MIN
-  if (bucketCount === 0 && (estimatedBytes < bytesMin || !(await round.confirmOn()))) return 0
+  if (bucketCount === 0 && (estimatedBytes < bytesMin || !(await round.confirmOn()))) return null
   await emptyTrash(round)
+  const hasLittleRoom = await round.hasLittleRoom(round.queue)
   const newestBytes = round.isUrgent ? URGENT_BYTES : NEWEST.bytes
+  const older: OlderJobs[] = []
   let movedCount = 0
   for (const { role, count, jobBytes } of sets) {
     const olderCount = count - Math.min(NEWEST.jobs, Math.ceil(newestBytes / jobBytes))
-    if (olderCount <= 0) continue
-    movedCount += await walk(round, role, olderCount - 1)
-    const pageCount = Math.ceil(olderCount / PAGE_JOBS) - 1
-    for (let checked = 0; checked < pageCount * RECHECKED_SHARE; checked += 1)
-      movedCount += await walk(round, role, (1 + Math.floor(round.random.next() * pageCount)) * PAGE_JOBS - 1)
+    const from = olderCount > 0 ? await scoreAt(round, role, olderCount - 1) : null
+    if (from === null) continue
+    older.push({ role, from })
+    const [set, start] = [`${round.queue} ${role}`, `${count} ${from}`]
+    if (round.isComplete || hasLittleRoom || round.lastWalks.get(set) !== start)
+      movedCount += await walk(round, role, from)
+    if (await round.proceed()) round.lastWalks.set(set, start)
+    const pageCount = hasLittleRoom && !round.isComplete ? Math.ceil(olderCount / PAGE_JOBS) - 1 : 0
+    for (let checked = 0; checked < pageCount * RECHECKED_SHARE && (await round.proceed()); checked += 1) {
+      const rank = (1 + Math.floor(round.random.next() * pageCount)) * PAGE_JOBS - 1
+      movedCount += await walk(round, role, await scoreAt(round, role, rank))
+    }
   }
-  const hasJobs = sets.some(({ count }) => count > 0)
-  const auditedAt = hasJobs ? (await serverTimeMs(round.session)) - AUDIT.everyMs : '+inf'
-  for (const bucket of await listBuckets(round, auditedAt, AUDIT.bucketsPerRound)) await auditBucket(round, bucket)
-  return movedCount
+  return { round, movedCount, older, hasJobs: sets.some(({ count }) => count > 0), hasLittleRoom }
 }
 
-async function walk(round: Round, role: string, firstRank: number): Promise<number> {
-  const { servers } = round.session
-  const key = round.session.keys(round.queue).key(role)
-  let movedCount = 0
-  if (!(await round.proceed())) return movedCount
-  let from = optionalText(listOf(await servers.command('ZRANGE', key, [key, firstRank, firstRank, 'WITHSCORES']))[1])
-  while (from !== null) {
-    const range = [key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, PAGE_JOBS]
-    const page = listOf(await servers.command('ZREVRANGEBYSCORE', key, range))
-    const movedInPage = await archiveJobs(round, page.filter((_each, index) => index % 2 === 0).map(textOf))
-    movedCount += movedInPage
-    from = movedInPage > 0 && (await round.proceed()) ? `(${textOf(page.at(-1))}` : null
+async function scoreAt({ session, queue }: QueueContext, role: string, rank: number): Promise<string | null> {
+  const key = session.keys(queue).key(role)
+  return optionalText(listOf(await session.servers.command('ZRANGE', key, [key, rank, rank, 'WITHSCORES']))[1])
+}
+
+async function walk(round: Round, role: string, start: string | null): Promise<number> {
+  let total = 0
+  for (let from = start; from !== null && (await round.proceed()); ) {
+    const { movedCount, next } = await archivePage(round, role, from)
+    total += movedCount
+    from = movedCount > 0 || round.isComplete ? next : null
   }
-  return movedCount
+  return total
+}
+
+export interface ArchivedPage {
+  readonly movedCount: number
+  /** The `from` of the next page, or null after the oldest job. */
+  readonly next: string | null
+}
+
+/** `from` is the upper bound of a range of scores. */
+export async function archivePage(round: QueueRound, role: string, from: string): Promise<ArchivedPage> {
+  const key = round.session.keys(round.queue).key(role)
+  const range = [key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, PAGE_JOBS]
+  const page = listOf(await round.session.servers.command('ZREVRANGEBYSCORE', key, range))
+  const ids = page.filter((_each, index) => index % 2 === 0).map(textOf)
+  return { movedCount: await archiveJobs(round, ids), next: ids.length < PAGE_JOBS ? null : `(${textOf(page.at(-1))}` }
 }
