@@ -90,8 +90,12 @@ export interface Chart {
 
 /** `GET overview?hours=auto|1|6|24|168` */
 export interface Overview extends ApiResponse {
-  /** When the store was last queried. If this is more than a few seconds old, the store is not responding. */
+  /** When the jobs were last counted. A slow count repeats less often. */
   readonly lookedAt: number
+  /** When the store last responded. Absent while it responds. */
+  readonly silentSince?: number
+  /** Whether the user can see any entities, topics or streams. */
+  readonly uses?: Readonly<Record<'entities' | 'topics' | 'streams', boolean>>
   /** The findings, most severe first. */
   readonly verdicts: readonly Finding[]
   /** The checks that are still running, so `verdicts` may be incomplete. Absent if there are none. */
@@ -111,7 +115,7 @@ export interface Overview extends ApiResponse {
     /** Ready jobs in the largest queues, for the time that this process has been sampling them. */
     readonly ready: Chart
   }
-  /** When the first worker of each release started. */
+  /** When the first worker of each release started. Only the workers of the user's queues count. */
   readonly releases: readonly { readonly name: string; readonly at: number }[]
   /** The top first causes. A count includes the callers and hooks that failed as a result. */
   readonly causes: readonly (CauseInfo & Count)[]

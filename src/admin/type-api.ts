@@ -1,4 +1,4 @@
-/** The response types of the data API for one job type. */
+/** The response types of the data API for job types. */
 import type { OutcomeCounts } from '../core/worker-outcomes.ts'
 import type { Finding } from '../observe/findings/finding.ts'
 import type { Chart, Overview, RetriedError } from './api.ts'
@@ -26,14 +26,30 @@ export interface FleetOutcomes {
   readonly moreWorkers: number
 }
 
+/** `failed` counts attempts, and includes `dead`. */
+export type AttemptTotals = Readonly<Record<'completed' | 'failed' | 'dead' | 'cancelled', number>>
+
+export interface JobTypeRow extends Pick<JobTypeDetail, 'queues' | 'totals'> {
+  readonly type: string
+  readonly runP95Ms: number | null
+  readonly waitP95Ms: number | null
+}
+
+/** `GET types?hours=auto|1|6|24|168` */
+export interface JobTypes extends ApiResponse {
+  /** The period of the figures. */
+  readonly hours: number
+  /** The types with a finished attempt in that period, by name. */
+  readonly types: readonly JobTypeRow[]
+}
+
 /** `GET types/:type?queue=…&hours=auto|1|6|24|168` */
 export interface JobTypeDetail extends ApiResponse, FleetOutcomes, Pick<Overview, 'releases'> {
   /** The period of `queues`, `totals`, `runMs` and `waitMs`. */
   readonly hours: number
   /** The queues in which attempts have finished. */
   readonly queues: readonly string[]
-  /** `failed` counts attempts, and includes `dead`. */
-  readonly totals: Readonly<Record<'completed' | 'failed' | 'dead' | 'cancelled', number>>
+  readonly totals: AttemptTotals
   readonly runMs: Durations
   readonly waitMs: Durations
   /** Throughput, duration and queue latency. */

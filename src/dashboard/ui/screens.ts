@@ -36,6 +36,7 @@ const entityScreen = lazyScreens(() => import('./entity/entity-screens.ts'))
 const optionalScreen = lazyScreens<
   | 'CauseScreen'
   | 'JobTypeScreen'
+  | 'JobTypesScreen'
   | 'OperationScreen'
   | 'SchedulesScreen'
   | 'StreamsScreen'
@@ -49,6 +50,11 @@ export const SCREENS: readonly Screen[] = [
   { path: '/queues/:queue', component: QueueScreen },
   { path: '/jobs', component: JobsScreen, nav: { name: 'Jobs', icon: 'jobs', letter: 'j' } },
   { path: '/jobs/:queue/:id', component: JobScreen },
+  {
+    path: '/types',
+    component: optionalScreen('JobTypesScreen'),
+    nav: { name: 'Job types', icon: 'types', letter: 'y' },
+  },
   { path: '/types/:type', component: optionalScreen('JobTypeScreen') },
   { path: '/dead', component: DeadScreen, nav: { name: 'Dead letters', icon: 'dead', letter: 'd' } },
   { path: '/dead/:cause', component: optionalScreen('CauseScreen') },
@@ -58,6 +64,12 @@ export const SCREENS: readonly Screen[] = [
     component: optionalScreen('SchedulesScreen'),
     nav: { name: 'Schedules', icon: 'schedules', letter: 's' },
   },
+  {
+    path: '/workers',
+    component: optionalScreen('WorkersScreen'),
+    nav: { name: 'Workers', icon: 'workers', letter: 'w' },
+  },
+  // These entries appear once the overview has loaded. They come last, so that they move no other entry.
   {
     path: '/entities',
     component: entityScreen('EntitiesScreen'),
@@ -70,10 +82,5 @@ export const SCREENS: readonly Screen[] = [
     path: '/streams',
     component: optionalScreen('StreamsScreen'),
     nav: { name: 'Streams', icon: 'streams', letter: 'r' },
-  },
-  {
-    path: '/workers',
-    component: optionalScreen('WorkersScreen'),
-    nav: { name: 'Workers', icon: 'workers', letter: 'w' },
   },
 ]

@@ -117,6 +117,56 @@ describe('the comparison of workers', () => {
   })
 })
 
+describe('the list of job types', () => {
+  const payAbroad = defineJob('pay', { queue: 'other', retry: retry.none() })
+  async function afterAttempts() {
+    const scene = await fleet()
+    await scene.start('a', { jobs: [pay, mail], fails: (type) => type === 'mail' })
+    await scene.start('b', { jobs: [payAbroad], release: 'v2' })
+    await scene.add([pay, mail, payAbroad], 9)
+    await scene.pass(MINUTE)
+    return scene
+  }
+
+  it('sums each type over its queues', async () => {
+    expect((await (await afterAttempts()).get('types')).types).toMatchObject([
+      { type: 'mail', queues: ['default'], totals: { completed: 0, failed: 3, dead: 3 } },
+      { type: 'pay', queues: ['default', 'other'], totals: { completed: 6, failed: 0 }, runP95Ms: expect.any(Number) },
+    ])
+  })
+
+  it('omits the attempts in hidden queues', async () => {
+    const { get } = await afterAttempts()
+    await get('types')
+    expect((await get('types', { authorize: () => ({ queues: ['other'] }) })).types).toMatchObject([
+      { type: 'pay', queues: ['other'], totals: { completed: 3 } },
+    ])
+  })
+
+  it('has older types only in a longer time range', async () => {
+    const { get, pass } = await afterAttempts()
+    await pass(62 * MINUTE)
+    expect(await get('types?hours=1')).toMatchObject({ hours: 1, types: [] })
+    expect(await get('types?hours=auto')).toMatchObject({ hours: 6, types: [{ type: 'mail' }, { type: 'pay' }] })
+  })
+})
+
+it.each(['overview', 'types/pay'])("%s has only the releases that serve the user's queues", async (path) => {
+  const { start, pass, get } = await fleet()
+  const jobs = [defineJob('pay', { queue: 'other' })]
+  await start('a', { release: 'hidden' })
+  await pass(1_000)
+  await start('b', { release: 'shared' })
+  await pass(MINUTE)
+  await start('c', { release: 'shared', jobs })
+  await pass(MINUTE)
+  const { releases } = await get(path)
+  expect(releases).toMatchObject([{ name: 'hidden' }, { name: 'shared' }])
+  expect((await get(path, { authorize: () => ({ queues: ['other'] }) })).releases).toEqual([
+    { name: 'shared', at: releases[1].at + MINUTE },
+  ])
+})
+
 describe('the page of a job type', () => {
   it('has the figures of that type in the visible queues', async () => {
     const { start, add, pass, get } = await fleet()

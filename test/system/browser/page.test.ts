@@ -19,6 +19,7 @@ const SCREENS = [
   '/schedules',
   '/topics',
   '/streams',
+  '/types',
   '/types/mail.send',
 ] as const
 
@@ -123,6 +124,29 @@ describe('the overview', () => {
     expect(pause.reason).toBe('the provider is unavailable')
   })
 
+  test("shows a finding's advice beside its buttons", async () => {
+    const page = await open()
+    await page.goto(base)
+    const row = page.getByRole('listitem').filter({ has: page.getByRole('link', { name: 'View errors' }) })
+    expect(await row.first().innerText()).toContain(
+      (await hf.findings()).find(({ kind }) => kind === 'dead_letters')?.advice,
+    )
+  })
+
+  test.each([
+    ['a slow count as slow', false, 'Counting jobs is slow'],
+    ['a silent store as unavailable', true, 'No response from the store'],
+  ])('reports %s', async (_name, isSilent, banner) => {
+    const overview = (await (await fetch(`${base}/api/overview`)).json()) as { nowMs: number }
+    const lookedAt = overview.nowMs - 70_000
+    const page = await open()
+    await page.clock.setFixedTime(overview.nowMs)
+    const json = { ...overview, lookedAt, ...(isSilent && { silentSince: lookedAt }) }
+    await page.route('**/api/overview*', (route) => route.fulfill({ json }))
+    await page.goto(base)
+    expect(await page.locator('main > .bar').innerText()).toContain(banner)
+  })
+
   test('keeps showing the last data with its age when the server is unreachable', async () => {
     const page = await open()
     await page.clock.install()
@@ -139,6 +163,26 @@ describe('the overview', () => {
     await page.getByRole('alert').waitFor({ state: 'detached' })
     complaints = complaints.filter((text) => !text.includes('ERR_FAILED'))
   })
+})
+
+test('the menu lists an optional feature only if the store uses it, or while its screen is open', async () => {
+  const page = await open()
+  const menu = page.locator('nav.side')
+  await page.goto(`${base}/workers`)
+  for (const name of ['Topics', 'Streams']) await menu.getByRole('link', { name }).waitFor()
+  expect(await menu.getByRole('link', { name: 'Entities' }).count()).toBe(0)
+  await page.goto(`${base}/entities`)
+  await page.getByRole('heading', { name: 'Entities', exact: true }).waitFor()
+  expect(await menu.getByRole('link', { name: 'Entities' }).getAttribute('aria-current')).toBe('page')
+})
+
+test('the menu leads to the list of job types, and from there to one type', async () => {
+  const page = await open()
+  await page.goto(base)
+  await page.locator('nav.side').getByRole('link', { name: 'Job types' }).click()
+  await page.getByRole('table', { name: 'Job types', exact: true }).getByRole('link', { name: 'mail.send' }).click()
+  await page.getByRole('heading', { name: 'mail.send' }).waitFor()
+  expect(page.url()).toBe(`${base}/types/mail.send`)
 })
 
 test('bookmarks with the deprecated lane route and parameter open the same screens', async () => {

@@ -4,6 +4,7 @@ const PATHS = {
   overview: 'M2.5 9.5 8 3l5.5 6.5M4.5 8v5.5h7V8',
   queues: 'M2 4.5h12M2 8h8M2 11.5h10',
   jobs: 'M3 3h10v4H3zM3 9.5h10v3.5H3z',
+  types: 'M2.5 2.5h5l6 6-5 5-6-6zM5.5 5.500h.01',
   dead: 'M5.5 2h5L14 5.5v5L10.5 14h-5L2 10.5v-5zM6 6l4 4m0-4-4 4',
   schedules: 'M8 2a6 6 0 1 1 0 12A6 6 0 0 1 8 2M8 4.800V8l2.3 1.5',
   entities: 'M8 2l5.5 3v6L8 14l-5.5-3V5zM2.5 5 8 8l5.5-3M8 8v6',

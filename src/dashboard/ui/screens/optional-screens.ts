@@ -1,4 +1,5 @@
 /** The screens and dialogs that many visits do not need. They load together, on demand. */
+export { openShortcutsDialog } from '../frame/shortcuts-dialog.tsx'
 export { confirmAnswer } from '../job/approval-dialog.tsx'
 export { Preview } from '../job/input-preview.tsx'
 export { InputResults } from '../job/input-results.tsx'
@@ -6,6 +7,7 @@ export { confirmRedrive, redriveJob } from '../job/redrive.tsx'
 export { confirmResumeLimit, NamedLimits } from '../parts/named-limits.tsx'
 export { CauseScreen } from './cause.tsx'
 export { JobTypeScreen } from './job-type.tsx'
+export { JobTypesScreen } from './job-types.tsx'
 export { OperationScreen } from './operation.tsx'
 export { SchedulesScreen } from './schedules.tsx'
 export { StreamsScreen } from './streams.tsx'

@@ -1,12 +1,11 @@
-/** The global keyboard shortcuts, and the dialog that lists all active shortcuts. */
+/** The global keyboard shortcuts. */
 
-import { activeShortcuts, focusAdjacentRow, type Shortcuts, selectRow, useShortcuts } from '../keys.ts'
-import { openDialog } from '../parts/dialog.tsx'
-import { Checkbox } from '../parts/form.tsx'
+import { focusAdjacentRow, type Shortcuts, selectRow, useShortcuts } from '../keys.ts'
+import { showError } from '../parts/toast.tsx'
 import { BASE, toggleLive } from '../requests.ts'
 import { navigate } from '../routes.ts'
+import { loadOptional } from '../screens/load-optional.ts'
 import { SCREENS } from '../screens.ts'
-import { shortcuts } from '../settings.ts'
 
 /** Opens the previous page. If the page was opened directly, goes to the parent screen instead. */
 function goBack(): void {
@@ -33,28 +32,5 @@ const GLOBAL_SHORTCUTS: Shortcuts = {
 export const useGlobalShortcuts = (): void => useShortcuts(GLOBAL_SHORTCUTS)
 
 export function showShortcuts(): void {
-  openDialog({
-    title: 'Keyboard shortcuts',
-    body: (
-      <>
-        <dl class="keys">
-          {Object.entries(activeShortcuts()).map(([key, { description }]) => (
-            <div key={key}>
-              <dt>
-                {key.split(' ').map((keyName) => (
-                  <kbd key={keyName}>{keyName === 'Escape' ? 'Esc' : keyName}</kbd>
-                ))}
-              </dt>
-              <dd>{description}</dd>
-            </div>
-          ))}
-        </dl>
-        <Checkbox
-          label="Enable single-key shortcuts"
-          isChecked={shortcuts.value === 'on'}
-          onChange={(isChecked) => (shortcuts.value = isChecked ? 'on' : 'off')}
-        />
-      </>
-    ),
-  })
+  loadOptional().then(({ openShortcutsDialog }) => openShortcutsDialog(), showError)
 }
