@@ -84,7 +84,7 @@ export const WARNINGS = {
   CALLBACK_REFUSED: {
     action: 'fixCaller',
     meaning: 'A request to a correctly signed callback URL was not accepted',
-    advice: 'Look up its [status](../guides/waiting.md#webhook-statuses)',
+    advice: 'Look up its [status](api/callbacks.md#function-callbackhandler-holdfastcallbacks)',
     repeat: RATE_LIMITED,
   },
   CALLS_REFUSED: {
@@ -727,7 +727,7 @@ export const WARNINGS = {
   SIGNALS_UNREAD: {
     action: 'fixHandler',
     meaning: 'A job completed with signals that it did not read',
-    advice: 'Check the signal names, and [read the remaining signals](../guides/steps.md#continuing-in-a-new-job)',
+    advice: 'Check the signal names. For a loop that receives messages, [use an entity](../guides/entities.md)',
     repeat: RATE_LIMITED,
   },
   SIGNAL_INVALID: {

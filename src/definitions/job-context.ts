@@ -127,6 +127,8 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   /**
    * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default
    * `idempotencyKey`, so that repeating the step creates no duplicate. A unique or debounced job uses its own key instead.
+   * The default key covers the type, the input with its property order, `queue`, `topic`, `key`, `concurrencyKey`,
+   * `metadata` and `after`. Identical jobs get a counter, so none is dropped. Pass your own key or `null` to opt out.
    */
   enqueue<Input, Job = JobContract<Input, unknown>, const Given = Input>(
     job: Argument<
@@ -139,7 +141,8 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   /**
    * Runs a sub-job and returns its output. The sub-job is enqueued exactly once. This job is suspended until then, as in
    * `sleep`, and holds no worker slot. `name` is a step name. Rejects with INVOKE_FAILED if the sub-job is
-   * dead-lettered, cancelled or removed.
+   * dead-lettered, cancelled or removed, in this run and every later run. The error's `details` have the sub-job's
+   * `jobId` and `index`. If the sub-job's definition sets `unique` or `debounce`, pass `null` for that option.
    */
   invoke<Input, Output, Settle extends boolean = false, Job = JobContract<Input, unknown>, const Given = Input>(
     name: string,
@@ -196,7 +199,11 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
     key: EventKey,
     options: WaitForEventOptions,
   ): Promise<(Received extends void ? null : Received) | undefined>
-  /** Returns the jobs that this job depends on (its parents) with their outputs, in the order of the `after` option. */
+  /**
+   * Returns the jobs that this job depends on (its parents) with their outputs, in the order of the `after` option.
+   * Reading an `output` that is not stored throws RESULT_NOT_KEPT. The outputs for all running jobs may use a quarter
+   * of the heap limit. The call throws PAYLOAD_TOO_LARGE if this job exceeds that, and OVERLOADED if several do.
+   */
   parents(): Promise<readonly ParentJob[]>
   /**
    * Creates a signed URL at which an external service can answer this job by webhook. Give the service `url` in a step,
@@ -207,7 +214,8 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   /**
    * Guards a change to a handler that has unfinished jobs. Returns false if the job has stored a step or wait beyond
    * this point under the old code, and true otherwise. The answer for a name is stored, and is the same in every later
-   * call and run. `name` must be 1 to 160 bytes long.
+   * call and run, so in a loop put the round in the name to switch to the new code. `hf.steps` lists the answer as
+   * `~patched/NAME`. Call it before parallel branches and any I/O outside a step. `name` must be 1 to 160 bytes long.
    */
   patched(name: string): Promise<boolean>
 }

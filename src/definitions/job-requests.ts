@@ -124,13 +124,13 @@ export interface JobPage {
 export type AfterHook = 'reject' | 'resume' | 'restart'
 
 export interface ReplayOptions {
-  /** The queue for the replay. Default: the queue of the original job. */
+  /** The queue for the replay. Cannot be combined with `once` or `children`. Default: the original job's queue. */
   readonly queue?: string | Unset
   /** The earliest time at which the replay runs. Default: now. */
   readonly runAt?: Instant | LibraryInstant | Unset
   /**
    * Allows the replay even if a parent of the job, or a parent's output, is no longer stored. By default, such a replay
-   * is rejected with RESULT_NOT_KEPT.
+   * is rejected with RESULT_NOT_KEPT. With this option, those parents have `output: undefined`.
    */
   readonly allowMissingParents?: boolean | Unset
   /** Replaces the input of the original job. `undefined` is an input too, so omit the option to keep the original. */
@@ -143,7 +143,7 @@ export interface ReplayOptions {
   readonly children?: boolean | Unset
   /**
    * Restarts from this step. The replay reuses the stored results of earlier steps, and runs this step and all later
-   * steps again.
+   * steps again. Use it to repeat a finished call with `settle`, which a resume counts as successful.
    */
   readonly fromStep?: string | Unset
   /** Reuses the checkpoints of all steps that succeeded, and runs only the other steps. Default false. */

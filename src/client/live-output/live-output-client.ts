@@ -39,8 +39,8 @@ export interface LiveOutputClient {
    * in order, waits through store outages, and ends when the job has finished. All viewers of a job that use the same
    * client share their reads.
    *
-   * Fails with JOB_NOT_FOUND if the job does not exist, with INVALID_ARGUMENT if `after` is not one of its cursors, and
-   * with CLOSED if the client is closed.
+   * Fails with JOB_NOT_FOUND if the job does not exist or was deleted with unread values, with INVALID_ARGUMENT if
+   * `after` is not one of its cursors, and with CLOSED if the client is closed.
    */
   watch<Value = unknown>(id: JobId, options?: WatchOptions): OutputWatch<Value>
   /** Returns one page of a job's stored live output, without waiting for more. Rejects with JOB_NOT_FOUND. */
@@ -51,6 +51,17 @@ export interface LiveOutputClient {
    * viewer has already received the final event. During a store outage, the stream starts without these checks. A
    * closed client returns an empty stream, so that the viewer reconnects. Check that the user may see the job before
    * you call this method. With `withdrawals`, the stream also has `step` and `withdraw` events.
+   *
+   * | Event | Data |
+   * |---|---|
+   * | `attempt` | `{"attempt":2}`. Precedes the first value of each attempt |
+   * | `message` | The value as JSON. The event's id is the cursor |
+   * | `step` | `{"step":"draft"}`, or `null` outside steps. Applies to the following values |
+   * | `withdraw` | `{"withdrawn":["draft"]}` |
+   * | `end` | `{"state":"completed"}` |
+   *
+   * Dates are sent as ISO strings, and `undefined` as `null`. Other types that JSON lacks are tagged, as in
+   * `{"$bigint":"7"}`, `{"$bytes":"AQ=="}` or `{"$set":[1,2]}`. An idle stream sends a comment every 15 s.
    */
   watchResponse(id: JobId, request: WatchRequest, options?: Pick<WatchOptions, 'withdrawals'>): Promise<Response>
 }

@@ -58,6 +58,7 @@ export interface StepClient {
   ): Promise<'delivered' | 'stored' | 'already_terminal'>
   /**
    * Returns the stored steps and waits of a job in order, even after it has finished. Empty if the job does not exist.
+   * The list includes steps that were since removed from the handler, but not retries that wait in memory.
    */
   steps(id: JobId): Promise<readonly StepRecord[]>
   /**

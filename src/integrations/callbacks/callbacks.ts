@@ -31,7 +31,12 @@ export interface IncomingCallback {
 export interface CallbackHandlerOptions<Body = unknown> {
   /** Checks the sender's own signature. Unless it returns true, the status is 401. */
   readonly verify?: ((incoming: IncomingCallback) => boolean | Promise<boolean>) | Unset
-  /** Returns the value for the job. Default: the body, parsed by its content type. */
+  /**
+   * Returns the value for the job, for example from the query or a header. By default, the body is parsed by its content
+   * type. JSON becomes its value, with oversized integers as strings. A form becomes an object, with repeated fields as
+   * arrays and files as `{ name, type, bytes }`. Text and XML become a string, an empty body `null`, and anything else
+   * a `Buffer`. The charset is the declared one, or UTF-8. A body that does not fit it gets 400.
+   */
   readonly parse?: ((incoming: IncomingCallback) => Body | Promise<Body>) | Unset
   /** Return false to ignore a request, such as a progress report. The status is 200, and the job keeps waiting. */
   readonly filter?: ((body: Body, incoming: IncomingCallback) => boolean | Promise<boolean>) | Unset
@@ -56,7 +61,20 @@ const REFUSALS: Readonly<Record<Exclude<DeliveryOutcome, 'received'>, readonly [
 
 /**
  * Returns the Fetch API handler for the URLs of `ctx.callback`. Mount it for every path below `callbacks.baseUrl`. The
- * process needs no worker. Throws INVALID_ARGUMENT if the client lacks the `callbacks` option.
+ * process needs no worker. Throws INVALID_ARGUMENT if the client lacks the `callbacks` option. The handler reads
+ * only the last segment of the path, so a proxy can change the prefix, and a service can add a query.
+ *
+ * | Status | Meaning |
+ * |---|---|
+ * | 200 `received` | The job has this body, from this request or an earlier one |
+ * | 200 `ignored`, 200 `ready` | The filter returned false, or the request was a probe: HEAD, or GET without a query |
+ * | 400, 405, 415 | The body is malformed, the method is not accepted, or the compression is not gzip |
+ * | 401, 403 | `verify` refused the request, or the URL's signature is wrong |
+ * | 409 | The callback was already answered with another body |
+ * | 410 | The URL has expired, the wait has ended, or the job has finished without an answer or was deleted |
+ * | 413 | The body exceeds `bodyBytesMax` or another limit |
+ * | 500 | A hook threw, or a body parser has consumed the body |
+ * | 503 | The server is busy, the store is unavailable, or the job is dead-lettered or has 1,000 unread signals |
  */
 export function callbackHandler<Body = unknown>(
   hf: Holdfast,
