@@ -65,7 +65,7 @@ const PAGES = [
     'Event streams, consumer groups and the job event feed',
     /^((client|actors)\/streams\/|definitions\/(stream|consumer|feed)|worker\/consumer)/,
   ],
-  ['dashboard', 'Dashboard', 'Dashboard options and the adapters for web frameworks', /^(dashboard|adapters)\//],
+  ['dashboard', 'Dashboard', 'Dashboard options and the adapters for web frameworks', /^(admin|dashboard|adapters)\//],
   [
     'encryption',
     'Encryption',

@@ -52,13 +52,11 @@ export interface LiveOutputClient {
    * closed client returns an empty stream, so that the viewer reconnects. Check that the user may see the job before
    * you call this method. With `withdrawals`, the stream also has `step` and `withdraw` events.
    *
-   * | Event | Data |
-   * |---|---|
-   * | `attempt` | `{"attempt":2}`. Precedes the first value of each attempt |
-   * | `message` | The value as JSON. The event's id is the cursor |
-   * | `step` | `{"step":"draft"}`, or `null` outside steps. Applies to the following values |
-   * | `withdraw` | `{"withdrawn":["draft"]}` |
-   * | `end` | `{"state":"completed"}` |
+   * - `attempt`: `{"attempt":2}`. Precedes the first value of each attempt.
+   * - `message`: The value as JSON. The event's id is the cursor.
+   * - `step`: `{"step":"draft"}`, or `null` outside steps. Applies to the following values.
+   * - `withdraw`: `{"withdrawn":["draft"]}`.
+   * - `end`: `{"state":"completed"}`.
    *
    * Dates are sent as ISO strings, and `undefined` as `null`. Other types that JSON lacks are tagged, as in
    * `{"$bigint":"7"}`, `{"$bytes":"AQ=="}` or `{"$set":[1,2]}`. An idle stream sends a comment every 15 s.
