@@ -9,6 +9,8 @@ export const STUCK_MS = 600_000
 export const LOOP_RUNS = 10
 /** This many consecutive crashes are a loop. The default `maxCrashes` dead-letters the job at that point. */
 export const LOOP_CRASHES = 3
+/** A heartbeat names at most this many quiet jobs, and as many repeated ones. */
+export const REPORTED_MAX = 25
 
 /** A running job that has no time limit, and has not reported progress, stored a step or emitted a value for long. */
 export interface QuietJob {

@@ -6,11 +6,10 @@
 import type { JobActor } from '../actors/attempt/job-actor.ts'
 import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
 import type { Ack, ClaimedJob, Heartbeat } from '../backends/protocol/index.ts'
-import { QUIET_MS, type QuietJob, typeKey } from '../core/suspect-jobs.ts'
+import { QUIET_MS, type QuietJob, REPORTED_MAX, typeKey } from '../core/suspect-jobs.ts'
 import { RecentBackoffs } from './recent-backoffs.ts'
 import { RepeatedRuns } from './repeated-runs.ts'
 
-const REPORTED_MAX = 25
 /** Fewer reports do not show that a handler reports regularly. */
 const REGULAR_REPORTS = 5
 

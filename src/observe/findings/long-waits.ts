@@ -1,25 +1,22 @@
 /**
- * Finds the waits that have an ordinary reason, but will not end soon: attempts that seem to hang, a rate limit with
- * hours of backlog, and a sequence whose head has failed. The texts contain no keys or errors, so they need no redaction.
+ * Finds the waits that have an ordinary reason, but will not end soon: a rate limit with hours of backlog, and a
+ * sequence whose head has failed. The texts contain no keys or errors, so they need no redaction.
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { QueueStats, RateLimit, SeriesBucket, SeriesPoint } from '../../backends/protocol/index.ts'
-import type { JobRecord } from '../../core/job.ts'
-import { quantileIn, stepTriesIn } from '../../core/series.ts'
+import { stepTriesIn } from '../../core/series.ts'
 import { awaitsBackoff } from '../../core/steps/backoff.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import type { ExplainReader } from '../explain/explain-context.ts'
-import { formatDuration, formatNumber, listNames, pluralize } from '../explain/wording.ts'
+import { formatDuration, formatNumber } from '../explain/wording.ts'
 import { type Finding, finding } from './finding.ts'
 import { GRACE_MS, hasOldJob, LONG_BACKLOG_MS } from './rules.ts'
-import { sumBuckets, typesFinishedSince } from './series-totals.ts'
 
 /** Longer than all retries of the default policy. */
 const STANDSTILL_MS = 300_000
 const SAMPLE = { type: null, limit: 50, cursor: null, isOldestFirst: true, timeLimitMs: 200 } as const
 const SEQUENCES_MAX = 5
-const NAMES_SHOWN = 3
 const CONCURRENT_READS = 10
 
 type LastHour = { readonly nowMs: number; readonly minutes: readonly SeriesBucket[] }
@@ -32,7 +29,6 @@ export async function readLongWaits(
   const backlogs = queues.filter(hasOldJob)
   const reads = [
     () => readRateBacklogs(backlogs, reader.backend),
-    ...backlogs.map((stats) => () => readHangingAttempts(stats, reader, lastHour)),
     ...queues
       .filter((stats) => mayHaveBlockedSequence(stats, lastHour.minutes))
       .map((stats) => () => readBlockedSequence(stats, reader.backend, lastHour.nowMs)),
@@ -41,29 +37,6 @@ export async function readLongWaits(
   for (const batch of batchesOf(reads, CONCURRENT_READS))
     findings.push(...(await Promise.all(batch.map((read) => read()))).flat())
   return findings
-}
-
-/** A job with a timeout or with progress is expected to take long, and so is a type that has recently taken as long. */
-async function readHangingAttempts(
-  { queue, counts, oldestReadyMs }: QueueStats,
-  { backend, toRecord }: ExplainReader,
-  { nowMs, minutes }: LastHour,
-): Promise<readonly Finding[]> {
-  if (counts.running === 0 || (oldestReadyMs ?? 0) < STANDSTILL_MS) return []
-  if (typesFinishedSince(minutes, queue, nowMs - STANDSTILL_MS).size > 0) return []
-  const running = (await backend.ask('job.list', { ...SAMPLE, queue, states: ['running'] })).jobs.map(toRecord)
-  const runMs = ({ startedAt }: JobRecord): number => nowMs - (startedAt ?? nowMs)
-  const seemsToHang = (job: JobRecord): boolean => {
-    const attempts = sumBuckets(minutes, (point) => point.queue === queue && point.type === job.type)
-    const expectedMs = Math.max(STANDSTILL_MS, quantileIn(attempts, 'run', 1) ?? 0)
-    const isLeased = (job.leaseExpiresAt ?? 0) > nowMs
-    return isLeased && job.timeoutMs === null && job.progress == null && runMs(job) > expectedMs
-  }
-  const [oldest] = running
-  if (oldest === undefined || !running.every(seemsToHang)) return []
-  const types = listNames([...new Set(running.map(({ type }) => type))], ', ', NAMES_SHOWN)
-  const text = `${types} has run for ${formatDuration(runMs(oldest))} on ${oldest.workerId} without reporting progress, and may hang; the backlog waits behind ${pluralize(counts.running, 'running job')}`
-  return [{ ...finding('jobs_hanging', 'warn', text, queue), jobId: oldest.id }]
 }
 
 async function readRateBacklogs(backlogs: readonly QueueStats[], backend: BackendActor): Promise<readonly Finding[]> {

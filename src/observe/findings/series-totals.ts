@@ -1,6 +1,6 @@
 /** Sums the attempt statistics that workers report. A bucket has one point per queue and job type. */
 import type { SeriesBucket, SeriesPoint } from '../../backends/protocol/index.ts'
-import { addNumbers, outcomeIn, type SeriesNumbers } from '../../core/series.ts'
+import { addNumbers, bucketsIn, outcomeIn, type SeriesNumbers } from '../../core/series.ts'
 
 export type PointFilter = (point: SeriesPoint) => boolean
 
@@ -16,6 +16,16 @@ export const finishedCount = (numbers: SeriesNumbers): number =>
 
 /** The number of failed attempts, including final ones. */
 export const failedCount = (numbers: SeriesNumbers): number => outcomeIn(numbers, 'failed') + outcomeIn(numbers, 'dlq')
+
+/** Estimates for how long the attempts have held their slots, in milliseconds. */
+export const slotTime = (numbers: SeriesNumbers): number =>
+  bucketsIn(numbers, 'run').reduce((sum, { ms, count }) => sum + ms * count, 0)
+
+export const withMostSlotTime = (points: readonly SeriesPoint[]): SeriesPoint | undefined =>
+  points
+    .map((point) => ({ point, ms: slotTime(point.numbers) }))
+    .filter(({ ms }) => ms > 0)
+    .sort((a, b) => b.ms - a.ms)[0]?.point
 
 export function byQueue(buckets: readonly SeriesBucket[]): ReadonlyMap<string, readonly SeriesBucket[]> {
   const queues = new Map<string, { at: number; points: SeriesPoint[] }[]>()

@@ -65,7 +65,7 @@ export async function readStalledJobs(reader: ExplainReader, workload: Workload)
   }
   const { nowMs, queues, workers, minutes } = workload
   const known = [...findings.values(), ...(await readLongWaits(queues, reader, workload))]
-  const evidence = new Evidence(reader, nowMs, workers, minutes)
+  const evidence = new Evidence(reader, nowMs, workers, minutes, queues)
   const stuck = await readStuckJobs(queues, evidence, known, workload.canWait).catch((error: unknown) => {
     // A failed search for warnings must not hide a finding that fails `doctor`.
     const severe = known.find(({ level }) => level === 'bad')

@@ -82,6 +82,17 @@ it('reports a first attempt after an hour, or soon after its regular progress ha
   expect(JSON.stringify([await page.json(), await hf.workers()])).not.toContain('suspects')
 })
 
+it.each([
+  ['more jobs than a heartbeat names', {}, ['jobs_hanging']],
+  ['jobs with a timeout', { timeout: '1h' }, []],
+])('judges the first attempts after five minutes if a backlog waits behind %s', async (_, options, expected) => {
+  const { add, work, findingsAfter } = await stage()
+  await add(task)
+  await add(task, 50, options)
+  await work([handle(task, forever)])
+  expect((await findingsAfter(6)).map(({ kind }) => kind)).toEqual(expected)
+})
+
 it('compares a rare job with the last completed jobs of its type', async () => {
   const { hf, add, done, work, findingsAfter, expectStuck } = await stage()
   await add(task)
@@ -182,15 +193,12 @@ it.each([
   },
 )
 
-it.each([
-  ['long jobs wait for each other', 20, task],
-  ['a prompt type waits behind a backlog that drains', 6, urgent],
-])('finds nothing if %s', async (_, minutes, last) => {
+it('finds nothing if long jobs wait for each other', async () => {
   const { add, work, sleep, findingsAfter } = await stage()
-  await work([handle(task, () => sleep(minutes)), handle(urgent, () => {})], 1)
+  await work([handle(task, () => sleep(20)), handle(urgent, () => {})], 1)
   await add(urgent)
   await add(task, 8, { timeout: '1h' })
-  await add(last)
+  await add(task)
   for (let round = 0; round < 8; round += 1) expect(await findingsAfter(7)).toEqual([])
 })
 

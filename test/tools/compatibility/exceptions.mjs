@@ -14,6 +14,11 @@
  */
 export const EXCEPTIONS = [
   {
+    file: 'test/api/monitoring/stuck-jobs.test.ts',
+    title: 'finds nothing if a prompt type waits behind a backlog that drains',
+    corrects: 'A backlog that delays a prompt job type by 48 minutes is not reported.',
+  },
+  {
     file: 'test/api/types/option-variables.test.ts',
     title: 'every exported options type has a case in option-variables.ts',
     corrects: 'The list of exported option types lacks RedriveOptions and WorkflowOptions.',

@@ -1,6 +1,6 @@
 /** The data with which the rules of this folder compare a job. One instance serves one check. */
 import type { BackendActor } from '../../../actors/kernel/backend-actor.ts'
-import type { QueuePolicy, SeriesBucket, SeriesPoint, StoredJob } from '../../../backends/protocol/index.ts'
+import type { QueuePolicy, QueueStats, SeriesBucket, SeriesPoint, StoredJob } from '../../../backends/protocol/index.ts'
 import type { JobRecord } from '../../../core/job.ts'
 import type { SeriesNumbers } from '../../../core/series.ts'
 import { typeKey } from '../../../core/suspect-jobs.ts'
@@ -42,6 +42,7 @@ export class Evidence {
     readonly nowMs: number,
     readonly workers: readonly ListedWorker[],
     private readonly minutes?: readonly SeriesBucket[],
+    readonly queues: readonly QueueStats[] = [],
   ) {
     this.backend = reader.backend
     this.toRecord = reader.toRecord
@@ -61,6 +62,11 @@ export class Evidence {
 
   async attemptsOfType(job: StoredJob, spanMs: number): Promise<SeriesNumbers> {
     return (await this.totals(spanMs)).get(typeKey(job))?.numbers ?? []
+  }
+
+  /** The job types of the queue whose attempts have finished within `spanMs`. */
+  async typesIn(queue: string, spanMs: number): Promise<readonly SeriesPoint[]> {
+    return [...(await this.totals(spanMs)).values()].filter((point) => point.queue === queue)
   }
 
   /** The oldest running jobs of the queue. */

@@ -46,7 +46,7 @@ async function judgeQueue(queue: string, jobs: readonly StoredJob[], evidence: E
     evidence.totals(STUCK_MS),
     readBlockedKeys(queue, jobs, evidence),
   ])
-  const moving = [...totals.values()].filter((point) => point.queue === queue)
+  const moving = await evidence.typesIn(queue, STUCK_MS)
   // Short jobs under a rate limit are rarely seen running, so the ready jobs of a type that moves count too.
   const active = [...running, ...ready.filter((each) => totals.has(typeKey(each)))]
   const found: StuckJob[] = []
@@ -83,7 +83,7 @@ function overtakes(other: StoredJob, job: StoredJob, policy: QueuePolicy | undef
   return other.priority > job.priority || (other.state === 'running' && job.concurrencyKey === null)
 }
 
-async function readBlockedKeys(
+export async function readBlockedKeys(
   queue: string,
   jobs: readonly StoredJob[],
   { backend }: Evidence,

@@ -9,7 +9,7 @@ import { isTerminal, type JobId, type JobState } from '../../../core/job.ts'
 import { STUCK_MS, typeKey } from '../../../core/suspect-jobs.ts'
 import { listNames } from '../../explain/wording.ts'
 import type { Finding } from '../finding.ts'
-import { findBehindLongJobs } from './behind-long-jobs.ts'
+import { findBlocked } from './blocked.ts'
 import { findCrashing } from './crashing.ts'
 import type { Evidence, StuckJob } from './evidence.ts'
 import { findFailedParents } from './failed-parents.ts'
@@ -38,7 +38,7 @@ const RULES = [
   findLooping,
   findFutileRetries,
   findStarved,
-  findBehindLongJobs,
+  findBlocked,
   findFailedParents,
 ]
 /** Workers report the running jobs. */
