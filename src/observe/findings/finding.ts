@@ -4,7 +4,7 @@
  */
 
 const FREE_SPACE =
-  'Delete finished jobs (holdfast purge QUEUE --state completed) and shorten their retention (keepCompleted), or add memory or disk space.'
+  'Delete finished jobs (holdfast purge QUEUE --state completed) and shorten their retention (keepCompleted), or add memory or disk space. On Redis, holdfast doctor shows what uses the memory.'
 
 export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   store_full: FREE_SPACE,

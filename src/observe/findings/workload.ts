@@ -11,13 +11,14 @@ import {
   type SeriesBucket,
 } from '../../backends/protocol/index.ts'
 import type { JobState } from '../../core/job.ts'
-import { outcomeIn } from '../../core/series.ts'
+import { outcomeIn, quantileIn } from '../../core/series.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
 import type { ScheduleInfo } from '../../rules/schedules/schedule-info.ts'
 import type { ListedWorker } from '../../worker/worker-list.ts'
 import { formatDuration, formatNumber, listNames } from '../explain/wording.ts'
 import { exceededWait, isAboutWaiting, isWaitExpected } from './expected-wait.ts'
+import { type Attempts, attemptsIn, FAILING, isMild, recentMinutes, recentTotals } from './failure-level.ts'
 import { ADVICE, bySeverity, type Finding } from './finding.ts'
 import {
   describeLoading,
@@ -33,8 +34,17 @@ import {
   pausedWorkers,
   workersServing,
 } from './rules.ts'
-import { byQueue, failedCount, finishedCount, sumBuckets, sumByType, typesFinishedSince } from './series-totals.ts'
-import { hasFailingSteps, rarelyRecovers, unrecoveredTries } from './step-retries.ts'
+import {
+  byQueue,
+  failedCount,
+  finishedCount,
+  slotTime,
+  sumBuckets,
+  sumByType,
+  typesFinishedSince,
+  withMostSlotTime,
+} from './series-totals.ts'
+import { hasFailingSteps, unrecoveredTries } from './step-retries.ts'
 import { problemFindings } from './worker-problems.ts'
 
 /** `isMore` means that the store stopped counting. */
@@ -52,6 +62,8 @@ interface QueueRow {
   readonly isCrowdedOut: boolean
   readonly growth: number | null
 }
+
+type QueueSeries = ReturnType<typeof byQueue>
 
 type PausedKeys = { readonly queue: string; readonly keys: readonly KeyUsage[]; readonly isPartial: boolean }
 
@@ -73,7 +85,6 @@ export interface FindingInputs {
 /** A grace period, so that a restart or deployment is not reported as a missing worker. */
 const NO_WORKER_MS = 10_000
 const GROWING = { jobs: 100, perSecond: 0.2, oldestMs: 60_000, slowOldestMs: 600_000 } as const
-const FAILING = { withinMs: 600_000, attempts: 10, share: 0.5 } as const
 
 /** Longer than the longest backoff of the default retry policy. */
 const RETRY_WINDOW_MS = 1_200_000
@@ -101,9 +112,7 @@ type WeightedFinding = Omit<Finding, 'advice'> & { readonly weight: number; read
 
 export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
   const series = byQueue(inputs.minutes)
-  const acrossQueues = failingAcrossQueues(
-    inputs.queues.map(({ queue }) => recentAttempts(series.get(queue) ?? [], inputs.nowMs)),
-  )
+  const acrossQueues = failingAcrossQueues(inputs, series)
   const candidates: readonly WeightedFinding[] = [
     ...inputs.queues.flatMap((row) => queueFindings(row, { ...inputs, minutes: series.get(row.queue) ?? [] })),
     ...(acrossQueues.length > 0
@@ -157,11 +166,8 @@ function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedF
     return retriesWithoutWorker(row, inputs.workers)
   if (hasReady && row.isCrowdedOut && typesFinishedSince(inputs.minutes, queue, inputs.nowMs - GRACE_MS).size === 0)
     return [starvedFinding(row, inputs.workers)]
-  const growthRate = formatNumber(Number((row.growth ?? 0).toPrecision(2)))
-  const text = `backlog is growing by ${growthRate} jobs/s${concurrencyLimitText(row)}; ${backlogText(row)}`
-  const growing: WeightedFinding = { level: 'warn', kind: 'growing', subject: queue, queue, weight: ready.count, text }
   return [
-    ...(isGrowing(row) ? [growing] : []),
+    ...(isGrowing(row) ? [growingFinding(row, inputs)] : []),
     ...(hasReady ? missingHandlerFindings(row, inputs) : []),
     ...failureFindings(row, inputs),
   ]
@@ -171,6 +177,22 @@ function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedF
 function isGrowing({ growth, ready, oldestReadyMs }: QueueRow): boolean {
   if (growth === null || growth <= 0 || ready.count < GROWING.jobs) return false
   return (oldestReadyMs ?? 0) >= (growth >= GROWING.perSecond ? GROWING.oldestMs : GROWING.slowOldestMs)
+}
+
+function growingFinding(row: QueueRow, { minutes, nowMs }: FindingInputs): WeightedFinding {
+  const { queue, ready } = row
+  const growthRate = formatNumber(Number((row.growth ?? 0).toPrecision(2)))
+  const text = `backlog is growing by ${growthRate} jobs/s${concurrencyLimitText(row)}; ${backlogText(row)}`
+  const finding = { level: 'warn', kind: 'growing', subject: queue, queue, weight: ready.count, text } as const
+  const recent = recentMinutes(minutes, nowMs)
+  const busiest = withMostSlotTime(sumByType(recent))
+  if (busiest === undefined) return finding
+  const { type, numbers } = busiest
+  const percent = Math.round((100 * slotTime(numbers)) / slotTime(sumBuckets(recent)))
+  const runTime = formatDuration(quantileIn(numbers, 'run', 0.95) ?? 0)
+  const usage = `${type} uses about ${percent}% of the slot time, with a p95 run time of ${runTime}`
+  const advice = `Check first whether ${type} has become slower. If it waits for an overloaded database or service, more workers make that worse. Otherwise, add workers, or raise their concurrency or the limits of the queue.`
+  return { ...finding, type, text: `${text}; ${usage}`, advice }
 }
 
 function pauseText(pause: Pause | null | undefined, nowMs: number): string {
@@ -278,34 +300,43 @@ function missingHandlerFindings(row: QueueRow, inputs: FindingInputs): readonly 
   ]
 }
 
-interface Attempts {
-  readonly total: number
-  readonly failed: number
-  /** How many of the failures are tries of steps. */
-  readonly steps: number
+/** Where the errors of a `failing` finding are. `retried` means that no job is left in a failed state. */
+export type ErrorSource = 'steps' | 'retries' | 'dead_letters' | 'retried'
+
+const FAILING_ADVICE: Readonly<Record<ErrorSource, string>> = {
+  steps:
+    'List the jobs (holdfast jobs --waiting-for backoff), and fix the cause of their error (holdfast explain). Then end the backoffs (holdfast retry --all --waiting-for backoff), and redrive any dead letters.',
+  retries:
+    'List the jobs (holdfast jobs --state retry_wait), and fix the cause of their error (holdfast explain). The jobs retry by themselves. Redrive any that become dead letters.',
+  dead_letters: ADVICE.failing,
+  retried:
+    "No failed job is waiting now. Find the errors under Top errors on the dashboard or in the workers' logs, and fix their cause.",
 }
 
-const STEPS_ADVICE =
-  'List the jobs (holdfast jobs --waiting-for backoff), and fix the cause of their error (holdfast explain). Then end the backoffs (holdfast retry --all --waiting-for backoff), and redrive any dead letters.'
-
-const recentMinutes = (minutes: readonly SeriesBucket[], nowMs: number): readonly SeriesBucket[] =>
-  minutes.filter(({ at }) => at >= nowMs - FAILING.withinMs)
-
-const recentTotals = (minutes: readonly SeriesBucket[], nowMs: number) => sumBuckets(recentMinutes(minutes, nowMs))
-
-/** True if more of the queue's recent failures wait in the backoff of a step than are retries or dead letters. */
-export function failsInSteps(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): boolean {
-  const { retry_wait: retrying, dlq } = row.counts
-  const inBackoff = countRetrying(row, recentMinutes(minutes, nowMs)) - retrying.count
-  return inBackoff > Math.max(retrying.count, dlq.count - (dlq.replayed ?? 0))
+/** Selects the place that has most of the recent failures of these queues. `series` has the minutes of each queue. */
+function errorSource(rows: readonly QueueRow[], series: QueueSeries, nowMs: number): ErrorSource {
+  let [inBackoff, retrying, dead] = [0, 0, 0]
+  for (const row of rows) {
+    const { retry_wait: retries, dlq } = row.counts
+    const recent = recentMinutes(series.get(row.queue) ?? [], nowMs)
+    inBackoff += countRetrying(row, recent) - retries.count
+    retrying += retries.count
+    dead += Math.min(dlq.count - (dlq.replayed ?? 0), outcomeIn(sumBuckets(recent), 'dlq'))
+  }
+  if (inBackoff > Math.max(retrying, dead)) return 'steps'
+  if (retrying > dead) return 'retries'
+  return dead > 0 ? 'dead_letters' : 'retried'
 }
 
-function recentAttempts(minutes: readonly SeriesBucket[], nowMs: number): Attempts {
-  const sum = recentTotals(minutes, nowMs)
-  // A workflow with many flaky steps always has some tries pending. They count only if most do not recover.
-  const steps = rarelyRecovers(sum) ? unrecoveredTries(sum) : 0
-  return { total: finishedCount(sum) + outcomeIn(sum, 'failed') + steps, failed: failedCount(sum) + steps, steps }
-}
+const failingAdvice = (row: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): string =>
+  FAILING_ADVICE[errorSource([row], new Map([[row.queue, minutes]]), nowMs)]
+
+const recentAttempts = (minutes: readonly SeriesBucket[], nowMs: number): Attempts =>
+  attemptsIn(recentTotals(minutes, nowMs))
+
+/** The jobs that are ready or wait for a retry. A count that the store has capped may be any number. */
+const countPending = (row: QueueRow, minutes: readonly SeriesBucket[]): number =>
+  row.ready.isMore || row.counts.retry_wait.isMore ? Infinity : countRetrying(row, minutes) + row.ready.count
 
 const isFailing = ({ total, failed }: Attempts): boolean =>
   failed >= FAILING.attempts && failed >= FAILING.share * total
@@ -331,9 +362,8 @@ function isRepaired(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: numb
  * than are still pending. In an outage, the completions stop or the retries pile up.
  */
 function isKeepingUp(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): boolean {
-  const { counts, ready } = row
-  if (outcomeIn(recentTotals(minutes, nowMs), 'dlq') > 0 || ready.isMore || counts.retry_wait.isMore) return false
-  const pending = countRetrying(row, recentMinutes(minutes, nowMs)) + ready.count
+  if (outcomeIn(recentTotals(minutes, nowMs), 'dlq') > 0) return false
+  const pending = countPending(row, recentMinutes(minutes, nowMs))
   return outcomeIn(recentTotals(minutes.slice(-2), nowMs), 'completed') > pending
 }
 
@@ -371,7 +401,7 @@ function failingSteps(
 
 function failureFindings(row: QueueRow, { minutes, nowMs }: FindingInputs): readonly WeightedFinding[] {
   const findings = failuresOf(row, minutes, nowMs)
-  return findings.map((each) => (failsInSteps(row, minutes, nowMs) ? { ...each, advice: STEPS_ADVICE } : each))
+  return findings.map((each) => ({ ...each, advice: failingAdvice(row, minutes, nowMs) }))
 }
 
 function failuresOf(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: number): readonly WeightedFinding[] {
@@ -379,7 +409,7 @@ function failuresOf(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: numb
   if (!isFailing(attempts))
     return [...failingTypes(row, minutes, nowMs), ...failingSteps(row, minutes, nowMs)].slice(0, 1)
   if (isRepaired(row, minutes, nowMs)) return []
-  const level = isKeepingUp(row, minutes, nowMs) ? 'warn' : 'bad'
+  const level = isKeepingUp(row, minutes, nowMs) || isMild(minutes, countPending(row, minutes), nowMs) ? 'warn' : 'bad'
   return [{ ...failureFinding(row.queue, attempts), level, queue: row.queue }]
 }
 
@@ -388,26 +418,51 @@ function failuresOf(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: numb
  * letters are removed or their replays complete.
  */
 function deadLetterFindings(
-  { queue, counts }: QueueRow,
+  row: QueueRow,
   minutes: readonly SeriesBucket[],
   nowMs: number,
 ): readonly WeightedFinding[] {
+  const { queue, counts } = row
   if (counts.dlq.count === 0 || isFailing(recentAttempts(minutes, nowMs))) return []
   const sum = recentTotals(minutes, nowMs)
   const [dead, total] = [outcomeIn(sum, 'dlq'), finishedCount(sum)]
   if (dead <= FAILING.share * total) return []
   const text = `${dead} of ${total} ${total === 1 ? 'job' : 'jobs'} dead-lettered in the last ${formatDuration(FAILING.withinMs)}`
-  return [{ level: 'warn', kind: 'failing', subject: queue, queue, weight: dead, text }]
+  const advice = failingAdvice(row, minutes, nowMs)
+  return [{ level: 'warn', kind: 'failing', subject: queue, queue, weight: dead, text, advice }]
 }
 
 /** Reports failures that are spread over so many queues that no single queue reaches the threshold. */
-function failingAcrossQueues(queues: readonly Attempts[]): readonly WeightedFinding[] {
-  const belowThreshold = queues.filter((each) => each.total > 0 && !isFailing(each))
-  const sumField = (field: keyof Attempts): number => belowThreshold.reduce((sum, queue) => sum + queue[field], 0)
+function failingAcrossQueues(inputs: FindingInputs, series: QueueSeries): readonly WeightedFinding[] {
+  const { nowMs } = inputs
+  const queues = queuesBelowThreshold(inputs, series)
+  const sumOf = (count: (queue: (typeof queues)[number]) => number): number =>
+    queues.reduce((sum, queue) => sum + count(queue), 0)
+  const sumField = (field: keyof Attempts): number => sumOf((queue) => queue.attempts[field])
   const attempts = { total: sumField('total'), failed: sumField('failed'), steps: sumField('steps') }
   if (!isFailing(attempts)) return []
-  const subject = `Across ${formatNumber(belowThreshold.length)} queues`
-  return [failureFinding(subject, attempts)]
+  const names = new Set(queues.map(({ row }) => row.queue))
+  const minutes = inputs.minutes
+    .map(({ at, points }) => ({ at, points: points.filter(({ queue }) => names.has(queue)) }))
+    .filter(({ points }) => points.length > 0)
+  const pending = sumOf(({ row }) => countPending(row, series.get(row.queue) ?? []))
+  const level = isMild(minutes, pending, nowMs) ? 'warn' : 'bad'
+  const advice = FAILING_ADVICE[errorSourceOf(undefined, inputs, series)]
+  return [{ ...failureFinding(`Across ${formatNumber(queues.length)} queues`, attempts), level, advice }]
+}
+
+const queuesBelowThreshold = ({ queues, nowMs }: FindingInputs, series: QueueSeries) =>
+  queues
+    .map((row) => ({ row, attempts: recentAttempts(series.get(row.queue) ?? [], nowMs) }))
+    .filter(({ attempts }) => attempts.total > 0 && !isFailing(attempts))
+
+/** Where the errors of the `failing` finding about this queue are, or those of the finding across queues. */
+export function errorSourceOf(queue: string | undefined, inputs: FindingInputs, series: QueueSeries): ErrorSource {
+  const rows =
+    queue === undefined
+      ? queuesBelowThreshold(inputs, series).map(({ row }) => row)
+      : inputs.queues.filter((row) => row.queue === queue)
+  return errorSource(rows, series, inputs.nowMs)
 }
 
 function workerFindings(worker: ListedWorker, { workers, leasedBy }: FindingInputs): readonly WeightedFinding[] {

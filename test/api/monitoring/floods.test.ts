@@ -93,3 +93,21 @@ it('still reports long jobs that hold every slot of a queue with a rate limit', 
   expect(await kindsAfter(13)).toEqual(['jobs_blocked'])
   expect((await hf.findings())[0].text).toContain('while bulk has run for 13 min')
 })
+
+it('names the type that uses most slot time in a growing backlog, although another is more numerous', async () => {
+  const { hf, add, done, sleep, pass } = await stage()
+  await done(hf.worker({ concurrency: 1, handlers: [handle(bulk, () => sleep(20_000)), handle(urgent, () => {})] }))
+  for (let round = 0; round < 30; round += 1) {
+    await add(bulk, 1)
+    await add(urgent, 10)
+    await pass(10_000)
+  }
+  expect(await hf.findings()).toMatchObject([
+    {
+      kind: 'growing',
+      type: 'bulk',
+      text: expect.stringContaining('bulk uses about 100% of the slot time'),
+      advice: expect.stringContaining('whether bulk has become slower'),
+    },
+  ])
+})
