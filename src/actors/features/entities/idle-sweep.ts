@@ -23,6 +23,8 @@ const START_DELAY_MS = 1_000
 const RETRY_MS = 60_000
 /** The interval after a sweep that had nothing to do. */
 const REPEAT_MS = 3_600_000
+/** Replaces that interval if there are many entities, so that the cost per hour has a limit. */
+const REPEAT_MS_PER_PAGE = 60_000
 const PAGE_SIZE = 500
 /** At most this many checks are ahead of the application's jobs. */
 const BATCH_SIZE = 100
@@ -31,6 +33,8 @@ const BACKLOG_POLL_MS = { first: 20, max: 5_000 }
 export class IdleSweep {
   #timer: TimerHandle | null = null
   #isStopped = false
+  /** The number of pages that the last sweep has read. */
+  #pageCount = 0
 
   constructor(
     private readonly host: ServiceHost,
@@ -40,7 +44,8 @@ export class IdleSweep {
 
   start(delayMs = START_DELAY_MS): void {
     if (this.#isStopped || this.host.isOneShot) return
-    const sweep = async (): Promise<void> => this.start((await this.run()) ? REPEAT_MS : RETRY_MS)
+    const sweep = async (): Promise<void> =>
+      this.start((await this.run()) ? Math.max(REPEAT_MS, this.#pageCount * REPEAT_MS_PER_PAGE) : RETRY_MS)
     this.#timer = this.host.env.timers.set(() => void sweep(), delayMs, true)
   }
 
@@ -80,10 +85,12 @@ export class IdleSweep {
     const { job, idleMs } = this.entity
     const query = { queue: job.queue, name: job.type, prefix: '', limit: PAGE_SIZE }
     const { nowMs } = await backend.ask('store.health', {})
+    this.#pageCount = 0
     let isComplete = true
     let after: string | null = null
     do {
       const { entities }: Reply<'entity.list'> = await backend.ask('entity.list', { ...query, after })
+      this.#pageCount += 1
       const lacking = entities.filter(({ header }) => missingIdleTime(parseHeader(header), idleMs, nowMs) !== null)
       isComplete &&= lacking.length === 0
       for (const batch of batchesOf(lacking, BATCH_SIZE)) if (!(await this.#sendChecks(batch))) return false

@@ -140,6 +140,16 @@ async function addHistory(hf: Holdfast, length: number): Promise<void> {
   await hf.runUntilEmpty({ handlers, concurrency: 200 })
 }
 
+/** Sends each kind of message that an idle worker repeats. */
+async function runIdleRound(hf: Holdfast, backend: Backend): Promise<void> {
+  await announce(backend, [heartbeatOf('idle')])
+  await claim(backend)
+  await backend.call('topic.describe', { changes: [], backlogs: [] })
+  await backend.call('clock.mark', {})
+  await backend.call('store.health', { inspect: 'space' })
+  await hf.maintain()
+}
+
 /** The count is not exceeded, so it deletes nothing. */
 const OPTIONS: ConnectOptions = {
   logger: silent,
@@ -176,9 +186,7 @@ describe('an idle hour costs about the same with ten times the history', () => {
         for (let minute = 0; minute < 60; minute += 1) {
           time.advance(MINUTE_MS)
           meter.beforeRound?.()
-          await announce(backend, [heartbeatOf('idle')])
-          await claim(backend)
-          await hf.maintain()
+          await runIdleRound(hf, backend)
         }
       })
       return (await meter.read()) - before

@@ -1,0 +1,35 @@
+/** Tests how often a worker reads all entities to find those without their idle timer. */
+import { defineEntity, handleEntity } from 'holdfast'
+import { expect, test } from 'vitest'
+import type { Backend } from '#dist/src/backends/backend.js'
+import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
+import { HOUR } from '../../support/deduplication.ts'
+import { memoryHarness } from '../../support/entities.ts'
+import { settledAt, virtualClient } from '../../support/virtual-client.ts'
+
+const entity = defineEntity<number>('counter', { initial: () => 0, idle: '30d' })
+const handlers = [handleEntity(entity, { touch: () => {} })]
+
+test.each([
+  { pages: 1, sweeps: 5 },
+  { pages: 120, sweeps: 3 },
+])('$pages pages of entities are read $sweeps times in 4.5 hours', async ({ pages, sweeps }) => {
+  // Virtual time does not wait for the worker's imports.
+  await (await (await memoryHarness()).connect()).runUntilEmpty({ handlers })
+  let [sweepCount, pageCount] = [0, 0]
+  const { world, client } = virtualClient((store) => ({
+    // The only entity fills every page but the last.
+    call: (async (type, request) => {
+      if (type !== 'entity.list') return store.call(type, request)
+      const query = request as Request<'entity.list'>
+      if (query.after === null) [sweepCount, pageCount] = [sweepCount + 1, 0]
+      pageCount += 1
+      const reply: Reply<'entity.list'> = await store.call('entity.list', { ...query, after: null })
+      return { ...reply, entities: Array(pageCount < pages ? query.limit : 1).fill(reply.entities[0]) }
+    }) as Backend['call'],
+  }))
+  await settledAt(world, client.entity(entity, 'k').send('touch', null))
+  await settledAt(world, client.worker({ handlers, poll: '1m', reap: '1m' }))
+  await world.run(4.5 * HOUR)
+  expect(sweepCount).toBe(sweeps)
+})
