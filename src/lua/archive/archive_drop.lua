@@ -20,10 +20,13 @@ buckets.check_keys()
 AssertType.sorted_set(Key.archive_trash)
 permissions.check(Key.meta, permissions.MOVE_COMMANDS)
 
-local unused_fields, members = {}, {}
+local ids, unused_fields, members = {}, {}, {}
 for index = args_read + 1, #ARGV do
-  local field = ARGV[index]
-  local own_bucket, letters = ArchivePointer.fields(redis.call('HGET', Key.runs, PartField.id(field)) or '')
+  table.insert(ids, PartField.id(ARGV[index]))
+end
+for index, run_record in ipairs(bulk.read('HMGET', Key.runs, ids)) do
+  local field = ARGV[args_read + index]
+  local own_bucket, letters = ArchivePointer.fields(run_record or '')
   local is_used = own_bucket == bucket and string.find(letters, PartField.letter(field), 1, true)
   if not is_used then table.insert(unused_fields, field) end
   table.insert(members, bucket .. ' ' .. field)
