@@ -366,6 +366,8 @@ export interface ListQuery {
   readonly sequenceHint?: string
   /** Skips the jobs of these types, each as `<queue>/<type>`. Requires unfinished `states`, and no `sequenceHint`. */
   readonly exceptTypes?: readonly string[]
+  /** The store may skip the jobs of other queues, and its cursor does not name them. */
+  readonly visibleQueues?: readonly string[]
 }
 
 export interface JobProtocol {

@@ -61,14 +61,19 @@ interface ParsedList {
 
 type ListContext = Pick<Engine, 'backend' | 'clock'>
 
-export async function listJobs(options: ListOptions, { backend, clock }: ListContext): Promise<JobPage> {
+/** `scope` goes to the store. The page can still have jobs outside it. */
+export async function listJobs(
+  options: ListOptions,
+  { backend, clock }: ListContext,
+  scope: Pick<ListQuery, 'visibleQueues'> = {},
+): Promise<JobPage> {
   const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(options)
   const inputs = parseFlag(options.inputs, 'inputs') ? new PageInputs(backend) : null
   const deadline = clock.monotonic() + withinMs
   const readPage = async (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
     const timeLimit =
       withinMs === Number.POSITIVE_INFINITY ? {} : { timeLimitMs: Math.max(1, deadline - clock.monotonic()) }
-    const page = await backend.ask('job.list', { ...query, ...timeLimit, limit: pageSize, cursor })
+    const page = await backend.ask('job.list', { ...query, ...scope, ...timeLimit, limit: pageSize, cursor })
     return { ...page, jobs: await withReplayed(page.jobs, backend) }
   }
   const isHidden: Filter = ({ queue }) => queue === EVENTS_QUEUE && query.queue === null

@@ -3,6 +3,7 @@ import { describe } from 'vitest'
 import { PREVIOUS } from '../../released/releases.mjs'
 import { describeBackoffs } from './backoffs.suite.ts'
 import { describeExpiringRecords } from './expiring-records.suite.ts'
+import { describeListCursors } from './list-cursors.suite.ts'
 import { describeMixedBuilds } from './mixed-builds.suite.ts'
 import { describePooler } from './pooler.suite.ts'
 import { describeQueueLimits } from './queue-limits.suite.ts'
@@ -13,4 +14,5 @@ describe(`release ${PREVIOUS.version} and the current build`, () => {
   describeExpiringRecords(PREVIOUS.version)
   describeBackoffs(PREVIOUS.version)
   describePooler(PREVIOUS.version)
+  describeListCursors(PREVIOUS.version)
 })

@@ -4,7 +4,6 @@
  * the merge always see the newest job first.
  */
 
-import { invalidArgument } from '../../../core/errors.ts'
 import type { JobState } from '../../../core/job.ts'
 import { Source, StateCode } from '../../../lua/key-map/codes.ts'
 import type { Request } from '../../protocol/index.ts'
@@ -12,6 +11,7 @@ import { typesByQueue } from '../../shared/listed-types.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { chunksOf, type RedisSession } from '../session.ts'
+import type { CursorPosition } from './list-cursor.ts'
 
 /** The keys that can hold jobs of each state. */
 const SOURCES: Readonly<Record<JobState, string>> = {
@@ -81,56 +81,62 @@ export interface QueueScan {
   before: number
   /** An upper bound on the creation time of the unscanned jobs. */
   createdBy: number
+  /** False while only `createdBy` is known. `locateScans` then finds `before`. */
+  isLocated: boolean
 }
 
 /** Up to this many queues are scanned without first checking which of them can contribute to the page. */
-const FEW_QUEUES = 25
+export const FEW_QUEUES = 25
 const QUEUES_PER_CALL = 50
 
-/** Starts a scan of each queue at the cursor's position, or at the newest job if `cursorPosition` is null. */
-export async function openScans(
-  session: RedisSession,
+/**
+ * Starts a scan of each queue at the cursor's position, or at the newest job if `position` is null. `bounds` come from
+ * the cursor's forecast.
+ */
+export function openScans(
   queues: readonly string[],
-  cursorPosition: CursorPosition | null,
-  { sources, order }: Filter,
-): Promise<readonly QueueScan[]> {
-  const fullScan = (queue: string, before: number): QueueScan => ({
-    queue,
-    matches: [],
-    before,
-    createdBy: Number.POSITIVE_INFINITY,
+  position: CursorPosition | null,
+  bounds: readonly number[] | null,
+): readonly QueueScan[] {
+  return queues.map((queue, index): QueueScan => {
+    const scan = { queue, matches: [], before: Number.MAX_SAFE_INTEGER, createdBy: Number.POSITIVE_INFINITY }
+    if (position === null) return { ...scan, isLocated: queues.length <= FEW_QUEUES }
+    if ('queues' in position) return { ...scan, before: position.queues.get(queue) ?? 0, isLocated: true }
+    if (queue === position.queue)
+      return { ...scan, before: position.before, createdBy: position.createdBy, isLocated: true }
+    // Jobs with the same creation time are listed in the order of queue names.
+    const createdBy = Math.min(position.createdBy - (queue > position.queue ? 0 : 1), bounds?.[index] ?? scan.createdBy)
+    return createdBy > 0 ? { ...scan, createdBy, isLocated: false } : { ...scan, before: 0, isLocated: true }
   })
-  if (cursorPosition === null && queues.length <= FEW_QUEUES)
-    return queues.map((queue) => fullScan(queue, Number.MAX_SAFE_INTEGER))
-  if (cursorPosition !== null && 'queues' in cursorPosition)
-    return queues.map((queue) => fullScan(queue, cursorPosition.queues.get(queue) ?? 0))
-  const script = session.scripts.queue_newest
-  const queuesPerCall = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
-  const calls = chunksOf(queues, queuesPerCall).map(async (chunk) => {
-    const keys = chunk.flatMap((queue) => script.repeatedKeys.map((role) => session.keys(queue).key(role)))
-    const times = chunk.map((queue) => createdBeforeIn(queue, cursorPosition))
-    const newestJobs = listOf(await session.servers.run(script, keys, [sources, order, ...times])).map(numberOf)
-    return chunk.map((queue, index): QueueScan => {
-      if (queue === cursorPosition?.queue)
-        return { queue, matches: [], before: cursorPosition.before, createdBy: cursorPosition.createdBy }
-      const [sequence = 0, createdBy = 0] = newestJobs.slice(index * 2, index * 2 + 2)
-      return { queue, matches: [], before: sequence === 0 ? 0 : sequence + 1, createdBy }
-    })
-  })
-  return (await Promise.all(calls)).flat()
 }
 
-/** The remaining jobs of a queue were created before this time. Ties are listed in the order of queue names. */
-const createdBeforeIn = (queue: string, cursorPosition: Exclude<CursorPosition, { queues: unknown }> | null): number =>
-  cursorPosition === null ? Number.MAX_SAFE_INTEGER : cursorPosition.createdBy + (queue > cursorPosition.queue ? 1 : 0)
+/** Moves each scan that is not located yet to the newest job within its `createdBy`. */
+export async function locateScans(session: RedisSession, scans: readonly QueueScan[], filter: Filter): Promise<void> {
+  const script = session.scripts.queue_newest
+  const queuesPerCall = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
+  const unlocated = scans.filter(({ isLocated }) => !isLocated)
+  const calls = chunksOf(unlocated, queuesPerCall).map(async (chunk) => {
+    const keys = chunk.flatMap(({ queue }) => script.repeatedKeys.map((role) => session.keys(queue).key(role)))
+    const times = chunk.map(({ createdBy }) => Math.min(createdBy + 1, Number.MAX_SAFE_INTEGER))
+    const reply = await session.servers.run(script, keys, [filter.sources, filter.order, ...times])
+    const newestJobs = listOf(reply).map(numberOf)
+    for (const [index, scan] of chunk.entries()) {
+      const [sequence = 0, createdBy = 0] = newestJobs.slice(index * 2, index * 2 + 2)
+      scan.before = sequence === 0 ? 0 : sequence + 1
+      scan.createdBy = createdBy
+      scan.isLocated = true
+    }
+  })
+  await Promise.all(calls)
+}
 
 export interface ScanRequest extends Filter {
   /** The number of matching jobs to return. */
   readonly count: number
   /** Stop at jobs created before this time. */
   readonly since: number
-  /** Matches are rare, so many more than `count` jobs may have to be scanned. */
-  readonly isRare: boolean
+  /** The most jobs to scan, up to `SCAN_MAX`. If matches are rare, it is higher than `count`. */
+  readonly scanMax: number
 }
 
 /** The most jobs that one call scans. This takes the server about two milliseconds. */
@@ -142,7 +148,7 @@ const LIST_COLUMNS = 4
 export async function continueScan(session: RedisSession, scan: QueueScan, request: ScanRequest): Promise<number> {
   const { queue, before } = scan
   const { count, since, sources, waitingStates, type, order, hint } = request
-  const scanMax = request.isRare ? SCAN_MAX : Math.min(count, SCAN_MAX)
+  const scanMax = Math.min(request.scanMax, SCAN_MAX)
   const except = request.exceptTypes.get(queue)?.join('\n') ?? ''
   const args = [before, since, count, scanMax, sources, waitingStates, type, order, hint, request.sequenceKey, except]
   const isQueueEmpty = (reply: RedisReply): boolean => {
@@ -163,48 +169,3 @@ export async function continueScan(session: RedisSession, scan: QueueScan, reque
   if (createdBy > 0) scan.createdBy = createdBy
   return scanned
 }
-
-// Encodes the cursor of a job listing. With few queues it holds a position in each. Otherwise it holds one creation
-// time and a position in one queue. That is enough, because jobs with the same creation time are ordered by queue.
-
-/** The remaining jobs of the queue have sequences below `before`. */
-type QueuePosition = readonly [queue: string, before: number]
-
-/** `createdBy` is the creation time of the job at that position. */
-interface TimePosition {
-  readonly createdBy: number
-  readonly queue: string
-  readonly before: number
-}
-
-type CursorPosition = { readonly queues: ReadonlyMap<string, number> } | TimePosition
-
-/** A cursor that would be longer than this many characters uses the time-based form. */
-const CURSOR_LENGTH = 1_000
-
-const toBase64Json = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url')
-
-export function writeCursor(positions: readonly QueuePosition[], next: TimePosition): string {
-  const exact = positions.length * 4 > CURSOR_LENGTH ? null : toBase64Json(positions)
-  if (exact !== null && exact.length <= CURSOR_LENGTH) return exact
-  return toBase64Json([next.createdBy, next.queue, next.before])
-}
-
-/** Throws INVALID_ARGUMENT if this store did not produce the cursor. */
-export function readCursor(cursor: string): CursorPosition {
-  try {
-    const value: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8'))
-    if (Array.isArray(value)) {
-      const [createdBy, queue, before] = value
-      if (value.every(isQueuePosition)) return { queues: new Map(value) }
-      if (isCount(createdBy) && isQueuePosition([queue, before])) return { createdBy, queue, before }
-    }
-  } catch {
-    // An unparsable cursor is reported below.
-  }
-  throw invalidArgument('cursor', 'expected the cursor of the previous page')
-}
-
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
-const isQueuePosition = (value: unknown): value is QueuePosition =>
-  Array.isArray(value) && value.length === 2 && typeof value[0] === 'string' && isCount(value[1])

@@ -1,22 +1,25 @@
 /**
  * Lists jobs newest first, from one queue or merged from all. Each queue has its own order, and the merge takes the
- * queue with the newest next job. A queue is read only as far as it can contribute to the page.
+ * queue with the newest next job. A queue is read only as far as it can contribute to the page, and the cursor's
+ * forecast spares most queues a visit.
  */
 
 import type { Clock } from '../../../core/clock.ts'
 import { Source } from '../../../lua/key-map/codes.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import type { RedisSession } from '../session.ts'
+import { readCursor, writeQueuePositions, writeTimePosition } from './list-cursor.ts'
+import { Forecast } from './list-forecast.ts'
 import {
   buildFilter,
   type Candidate,
   continueScan,
+  FEW_QUEUES,
   type Filter,
   isFiltering,
+  locateScans,
   openScans,
   type QueueScan,
-  readCursor,
-  writeCursor,
 } from './list-queue.ts'
 import { readJobs } from './read.ts'
 
@@ -31,13 +34,17 @@ const CALL_BYTES_MAX = 64 * 1024 * 1024
 export async function listJobs(
   { session, clock }: ListContext,
   query: Request<'job.list'>,
-  queues: readonly string[],
+  allQueues: readonly string[],
 ): Promise<Reply<'job.list'>> {
   const deadline = clock.monotonic() + (query.timeLimitMs ?? Number.POSITIVE_INFINITY)
   const filter = buildFilter(query)
-  const cursorPosition = query.cursor === null ? null : readCursor(query.cursor)
-  const scans = await openScans(session, queues, cursorPosition, filter)
-  const merge = new ScanMerger(session, filter, scans)
+  const visible = new Set(query.visibleQueues ?? allQueues)
+  const queues = allQueues.filter((queue) => visible.has(queue))
+  const position = query.cursor === null ? null : readCursor(query.cursor)
+  const forecast = queues.length > FEW_QUEUES ? await Forecast.open(session, query, queues, position) : null
+  const scans = openScans(queues, position, forecast?.bounds ?? null)
+  if (!forecast?.bounds) await locateScans(session, scans, filter)
+  const merge = new ScanMerger(session, filter, scans, forecast)
   const jobs: StoredJob[] = []
   let isOutOfTime = false
   do {
@@ -54,7 +61,7 @@ export async function listJobs(
   // Without a filter every scanned job matches, so the count is not reported.
   return {
     jobs,
-    cursor: merge.cursor,
+    cursor: await merge.writeCursor(),
     ...(merge.isOverBytes && { isCutShort: true }),
     ...(isFiltering(filter) && { scannedCount: merge.scannedCount }),
   }
@@ -74,24 +81,30 @@ async function readPicked(
 
 /** The scan counts below which the next round widens its time range, and above which it narrows the range. */
 const FEW_SCANNED = 2_000
-const MANY_SCANNED = 10_000
+const MANY_SCANNED = 5_000
+/** The calls of a round reach the server together, and other clients wait for them. They share this many jobs. */
+const SCANNED_PER_ROUND = 10_000
 const JOBS_PER_QUEUE_MIN = 10
+
+const withSpare = (queueCount: number): number => Math.floor(queueCount * 1.25) + 2
 
 /** Merges the scans of all queues. */
 class ScanMerger {
   scannedCount = 0
   private pickedBytes = 0
-  private readonly scans: readonly QueueScan[]
-  /** A factor that widens the time range of a round when few jobs match. */
+  /** A factor that widens a round, in time and in queues, when few jobs match. */
   private rangeFactor = 1
+  private lastRound: { readonly scans: readonly QueueScan[]; readonly since: number; readonly scanned: number } | null =
+    null
+  /** The queues that had the next job at some point, or whose jobs were scanned in vain. */
+  private readonly needed = new Set<QueueScan>()
 
   constructor(
     private readonly session: RedisSession,
     private readonly filter: Filter,
-    scans: readonly QueueScan[],
-  ) {
-    this.scans = scans.filter(({ before }) => before > 0)
-  }
+    private readonly scans: readonly QueueScan[],
+    private readonly forecast: Forecast | null,
+  ) {}
 
   /** The queue with the newest next job, or the first by name on a tie. null when all queues are exhausted. */
   get next(): QueueScan | null {
@@ -108,6 +121,7 @@ class ScanMerger {
   /** Picks jobs in order until there are `limit`. Returns false if more must be read first. */
   pick(picked: Candidate[], limit: number): boolean {
     for (let scan = this.next; scan !== null; scan = this.next) {
+      this.needed.add(scan)
       const [first, ...others] = scan.matches
       if (first === undefined) return false
       if (picked.length >= limit) return true
@@ -118,37 +132,73 @@ class ScanMerger {
     return true
   }
 
-  /** Continues the scan of every queue that may hold one of the next `count` jobs. */
+  /** The scans that may have further jobs, in the order of `next`. */
+  private get unfinished(): readonly QueueScan[] {
+    return this.scans.filter((scan) => !isExhausted(scan)).sort((a, b) => nextCreatedAt(b) - nextCreatedAt(a) || 0)
+  }
+
+  /** Locates the first `count` scans. A list that has reached the horizon of its forecast needs all scans there. */
+  private locate(count: number): Promise<void> {
+    const { unfinished } = this
+    const newest = unfinished[0]?.isLocated === false ? unfinished[0].createdBy : null
+    const scans = unfinished.filter((scan, index) => index < count || scan.createdBy === newest)
+    return locateScans(this.session, scans, this.filter)
+  }
+
+  /** Continues the scans of the queues that are likely to hold the next `count` jobs. */
   async readMore(count: number): Promise<void> {
-    const unfinished = this.scans.filter((scan) => !isExhausted(scan))
-    const creationTimes = unfinished.map(nextCreatedAt).sort((a, b) => b - a)
-    const [newest = 0, oldestNeeded = 0] = [creationTimes[0], creationTimes[count - 1]]
-    // Jobs older than the next job of the `count`-th queue are not needed, unless the filter rejects newer ones. An
-    // infinite time belongs to a queue that has not been read yet, so no bound is known.
+    this.adjustRange()
+    // A page needs about as many queues as the previous one, and at most one for each job.
+    const likelyQueues = Math.min(count, withSpare(this.forecast?.neededQueues ?? count))
+    const queuesMax = this.forecast?.bounds ? likelyQueues * this.rangeFactor : Number.POSITIVE_INFINITY
+    await this.locate(queuesMax)
+    const front = this.unfinished.slice(0, queuesMax)
+    const creationTimes = front.map(nextCreatedAt)
+    const [newest = 0, oldestNeeded = 0] = [creationTimes[0], creationTimes[likelyQueues - 1]]
+    // Jobs older than the next job of the last of those queues can wait for another round. An infinite time belongs to
+    // a queue that has not been read yet, so no bound is known.
     const since =
       newest === Number.POSITIVE_INFINITY ? 0 : Math.max(0, newest - (newest - oldestNeeded + 1) * this.rangeFactor)
-    const activeScans = unfinished.filter((scan) => scan.matches.length === 0 && scan.createdBy >= since)
+    const activeScans = front.filter((scan) => scan.isLocated && scan.matches.length === 0 && scan.createdBy >= since)
     // Most queued jobs are in `fifo` and always match, so the first round assumes that matches are common.
     const { type, sources } = this.filter
     const isRare = isFiltering(this.filter) && (type !== '' || !sources.includes(Source.FIFO) || this.scannedCount > 0)
     // Read twice the average share from each queue. A queue that contributes more is read again in the next round.
     const jobsPerQueue = Math.min(count, Math.max(JOBS_PER_QUEUE_MIN, Math.ceil((2 * count) / activeScans.length)))
-    const request = { ...this.filter, count: isRare ? count : jobsPerQueue, since, isRare }
+    const share = Math.max(JOBS_PER_QUEUE_MIN, Math.floor(SCANNED_PER_ROUND / activeScans.length))
+    const amounts = isRare ? { count, scanMax: share } : { count: jobsPerQueue, scanMax: jobsPerQueue }
+    const request = { ...this.filter, ...amounts, since }
     const scanCounts = await Promise.all(activeScans.map((scan) => continueScan(this.session, scan, request)))
     const scanned = scanCounts.reduce((sum, each) => sum + each, 0)
     this.scannedCount += scanned
-    if (scanned < FEW_SCANNED) this.rangeFactor *= 4
-    else if (scanned > MANY_SCANNED) this.rangeFactor = Math.max(1, this.rangeFactor / 4)
+    for (const [index, scan] of activeScans.entries())
+      if (scanCounts[index] !== 0 && scan.matches.length === 0) this.needed.add(scan)
+    this.lastRound = { scans: front, since, scanned }
   }
 
-  get cursor(): string | null {
-    const { next } = this
+  private adjustRange(): void {
+    const { lastRound, next } = this
+    if (lastRound === null || next === null) return
+    // A wider range does not help if a queue within the range has more jobs than the round has read.
+    const isUsedUp = !lastRound.scans.includes(next) || nextCreatedAt(next) < lastRound.since
+    if (isUsedUp && lastRound.scanned < FEW_SCANNED) this.rangeFactor *= 4
+    else if (lastRound.scanned > MANY_SCANNED) this.rangeFactor = Math.max(1, this.rangeFactor / 4)
+  }
+
+  async writeCursor(): Promise<string | null> {
+    // The cursor needs the position of the next job.
+    if (this.next?.isLocated === false) await this.locate(1)
+    if (this.next?.isLocated === false) await this.locate(Number.POSITIVE_INFINITY)
+    const { next, scans } = this
     if (next === null) return null
-    const activeScans = this.scans.filter((scan) => !isExhausted(scan))
-    return writeCursor(
-      activeScans.map((scan) => [scan.queue, continueBefore(scan)]),
-      { createdBy: nextCreatedAt(next), queue: next.queue, before: continueBefore(next) },
-    )
+    const unfinished = scans.filter((scan) => !isExhausted(scan))
+    const exact = unfinished.every(({ isLocated }) => isLocated)
+      ? writeQueuePositions(unfinished.map((scan) => [scan.queue, continueBefore(scan)]))
+      : null
+    const createdBy = nextCreatedAt(next)
+    const bounds = scans.map((scan) => (isExhausted(scan) ? 0 : nextCreatedAt(scan)))
+    const forecastOf = (room: number): string => this.forecast?.write(bounds, createdBy, this.needed.size, room) ?? ''
+    return exact ?? writeTimePosition({ createdBy, queue: next.queue, before: continueBefore(next) }, forecastOf)
   }
 }
 

@@ -28,9 +28,10 @@ async function takeStep(session: RedisSession, queue: string, status: string): P
     return false
   }
   const [before, startedAt] = status.split(' ')
-  const scan: QueueScan = { queue, matches: [], before: Number(before), createdBy: Number.POSITIVE_INFINITY }
+  const scan: QueueScan = { queue, matches: [], before: Number(before), createdBy: Infinity, isLocated: true }
   const filter = buildFilter({ queue, states: null, type: null, limit: BATCH.sequences, cursor: null })
-  await continueScan(session, scan, { ...filter, hint: '"sequence":', count: BATCH.sequences, since: 0, isRare: true })
+  const amounts = { count: BATCH.sequences, scanMax: Number.POSITIVE_INFINITY }
+  await continueScan(session, scan, { ...filter, ...amounts, hint: '"sequence":', since: 0 })
   const next = scan.before === 0 ? SequenceHistory.COMPLETE : `${scan.before} ${startedAt}`
   return (await store(next, await readMembers(session, scan.matches))) && scan.before > 0
 }
