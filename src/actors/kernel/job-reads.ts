@@ -22,7 +22,7 @@ export interface JobPart {
 /** Yields whole jobs in order. Small jobs take one call together, and each large job is a part of its own. */
 export async function* readInParts(
   ids: readonly JobId[],
-  backend: BackendActor,
+  backend: Pick<BackendActor, 'ask'>,
   page: { readonly childrenAfter?: JobId } = {},
 ): AsyncGenerator<JobPart> {
   const { jobs } = await backend.ask('job.get', { ids, ...page, ...shareOfReply(ids) })

@@ -1,6 +1,6 @@
 /** The `--input` and `--preview` flags of `jobs` and `dlq`. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { pageLimitOf, readInputs } from '../../client/jobs/input-admin.ts'
+import { newSearchBudget, pageLimitOf, readInputs } from '../../client/jobs/input-admin.ts'
 import type { Holdfast, JobId, JobPage, JobRecord, ListOptions } from '../../index.ts'
 import { type InputMatches, scanInputs } from '../../observe/inputs/input-scan.ts'
 import { type InputFinder, type InputText, previewOf } from '../../observe/inputs/input-text.ts'
@@ -38,7 +38,7 @@ interface InputSearch {
   readonly list: (store: Holdfast, options: ListOptions) => Promise<JobPage>
 }
 
-/** Scans until the page is full, the list ends or the user presses Ctrl-C. */
+/** Scans within the read budget until the page is full, the list ends or the user presses Ctrl-C. */
 export async function searchInputs(
   { bar, warn }: CommandContext,
   store: Holdfast,
@@ -47,15 +47,19 @@ export async function searchInputs(
   const limit = pageLimitOf(options)
   const previews = new Map<JobId, string>()
   let found: InputMatches = { jobs: [], cursor: options.cursor ?? null, looked: 0, unsearched: [] }
+  const budget = newSearchBudget(store)
+  const takeStep = (): Promise<InputMatches> =>
+    scanInputs({
+      find,
+      limit: limit - found.jobs.length,
+      list: (page) => budget.list(() => list(store, { ...options, ...page, cursor: found.cursor })),
+      read: (ids) => readInputs(store, ids, budget),
+      onMatch: (id, input) => previews.set(id, preview(input, find)),
+    })
   const scan = async (stop: AbortSignal): Promise<void> => {
     do {
-      const step = await scanInputs({
-        find,
-        limit: limit - found.jobs.length,
-        list: (page) => list(store, { ...options, ...page, cursor: found.cursor }),
-        read: (ids) => readInputs(store, ids),
-        onMatch: (id, input) => previews.set(id, preview(input, find)),
-      })
+      const step = await budget.inTurn(takeStep, () => stop.aborted)
+      if (step === null) return
       found = {
         jobs: [...found.jobs, ...addPreviews(step.jobs, previews)],
         cursor: step.cursor,

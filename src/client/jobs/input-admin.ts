@@ -2,11 +2,15 @@
 import type { JobId } from '../../core/job.ts'
 import type { ListOptions } from '../../definitions/job-requests.ts'
 import { type InputTexts, readInputTexts } from '../../observe/inputs/input-reads.ts'
+import { SearchBudget } from '../../observe/inputs/search-budget.ts'
 import { clientInternals } from '../client-internals.ts'
 import { parseList } from './job-list.ts'
 
-export const readInputs = (client: object, ids: readonly JobId[]): InputTexts =>
-  readInputTexts(ids, clientInternals(client).engine.backend)
+export const readInputs = (client: object, ids: readonly JobId[], budget?: SearchBudget): InputTexts =>
+  readInputTexts(ids, clientInternals(client).engine.backend, { budget })
+
+export const newSearchBudget = (client: object): SearchBudget =>
+  new SearchBudget(clientInternals(client).engine.backend)
 
 /** Validates the options as `hf.list` does, and returns their limit or its default. */
 export const pageLimitOf = (options: ListOptions): number => parseList({ ...options, cursor: null }).limit

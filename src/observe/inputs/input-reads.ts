@@ -9,6 +9,7 @@ import { isUnavailable, isWrapped, unreadableError } from '../../backends/value/
 import type { JobId } from '../../core/job.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { type InputText, toInputText } from './input-text.ts'
+import type { SearchBudget } from './search-budget.ts'
 
 /** A store also does work for the values that it omits, so few jobs are read beyond the end of a page. */
 const JOBS_PER_READ = 50
@@ -18,10 +19,12 @@ export interface InputReadOptions {
   readonly bytesMax?: number
   /** Returns the part of the input that the user may see, or undefined to hide all of it. */
   readonly redact?: (input: unknown, type: string) => unknown
+  /** Is charged for the reads from the store. Downloads and decoding do not load the store. */
+  readonly budget?: SearchBudget | undefined
 }
 
-/** The text is null if the job does not exist. */
-export type InputTexts = AsyncIterable<readonly [JobId, InputText | null]>
+/** The text is null if the job does not exist. `isNextLoaded` is true if the next entry needs no further read. */
+export type InputTexts = AsyncIterable<readonly [id: JobId, text: InputText | null, isNextLoaded?: boolean]>
 
 /** Yields one entry per ID, in order. Throws BLOB_UNAVAILABLE during an outage of the blob store. */
 export async function* readInputTexts(
@@ -30,10 +33,11 @@ export async function* readInputTexts(
   options: InputReadOptions = {},
 ): InputTexts {
   for (const batch of batchesOf(ids, JOBS_PER_READ))
-    for await (const part of readInParts(batch, backend))
+    for await (const part of readInParts(batch, options.budget ?? backend))
       for (const [index, id] of part.ids.entries()) {
-        const job = part.jobs[index]
-        yield [id, job ? await loadText(job, backend, options) : null]
+        const [job, next] = [part.jobs[index], part.jobs[index + 1]]
+        const isNextLoaded = next === null || (next !== undefined && !isBlobRef(next.payload))
+        yield [id, job ? await loadText(job, backend, options) : null, isNextLoaded]
       }
 }
 

@@ -6,7 +6,7 @@ import type { InputTexts } from './input-reads.ts'
 import type { InputFinder, InputText } from './input-text.ts'
 import { sumUnsearched, type Unsearched, type UnsearchedReason } from './unsearched.ts'
 
-/** A step has this long to list jobs, and as long again to read their inputs. It always reads at least one input. */
+/** A step has this long to list jobs, and as long again to start reads of inputs. It searches every input it has read. */
 const STEP_MS = 200
 
 export interface InputScan {
@@ -56,14 +56,14 @@ export async function scanInputs(scan: InputScan): Promise<InputMatches> {
 async function searchJobs(jobs: readonly JobRecord[], scan: InputScan, outcomes: Outcomes, deadline: number) {
   for (const job of jobs) if (scan.isCandidate?.(job) === false) outcomes.set(job.id, false)
   let matches = 0
-  for await (const [id, input] of scan.read(jobs.flatMap(({ id }) => (outcomes.has(id) ? [] : id)))) {
+  for await (const [id, input, isNextLoaded] of scan.read(jobs.flatMap(({ id }) => (outcomes.has(id) ? [] : id)))) {
     const isMatch = input !== null && scan.find(input.text) >= 0
     outcomes.set(id, isMatch || (input?.reason ?? false))
     if (isMatch) {
       matches += 1
       scan.onMatch?.(id, input)
     }
-    if (matches === scan.limit || performance.now() >= deadline) return
+    if (matches === scan.limit || (!isNextLoaded && performance.now() >= deadline)) return
   }
 }
 
