@@ -79,6 +79,11 @@ export interface ConnectOptions {
    */
   readonly metricsBucketSeconds?: readonly number[] | Unset
   /**
+   * Pass false to leave the store's gauges, such as `holdfast_queue_jobs`, to another process. A scrape then only checks
+   * that the store responds. Default true.
+   */
+  readonly storeMetrics?: boolean | Unset
+  /**
    * Adds the gauge `holdfast_findings` to the metrics. The client then calls `findings()` in the background every 30 s,
    * so enable it in only one or two processes. Default false.
    */
@@ -155,6 +160,7 @@ export const CONNECT_OPTIONS: ReadonlySet<string> = new Set([
   'inspect',
   'metrics',
   'metricsBucketSeconds',
+  'storeMetrics',
   'findingsGauge',
   'middleware',
   'codec',
@@ -181,6 +187,7 @@ export interface ParsedOptions {
   readonly inspect: Inspect | null
   readonly metrics: MetricsRegistry | null
   readonly metricsBucketSeconds: readonly number[] | undefined
+  readonly storeMetrics: boolean
   readonly middleware: readonly Middleware[]
   readonly payloadBytesMax: number
   readonly bodyBytesMax: number
@@ -216,6 +223,7 @@ export function parseConnectOptions(options: ConnectOptions): ParsedOptions {
     inspect: options.inspect === undefined ? null : guardInspect(parseInspect(options.inspect), logger),
     metrics: options.metrics === undefined ? null : parseRegistry(options.metrics),
     metricsBucketSeconds: parseBuckets(options.metricsBucketSeconds, 'metricsBucketSeconds'),
+    storeMetrics: options.storeMetrics === undefined || parseFlag(options.storeMetrics, 'storeMetrics'),
     payloadBytesMax: parseInteger(payloadBytesMax, 'payloadBytesMax', 1, PAYLOAD_BYTES_LIMIT),
     bodyBytesMax: parseInteger(bodyBytesMax, 'bodyBytesMax', 1, PAYLOAD_BYTES_LIMIT),
     middleware: parseMiddleware(options.middleware),

@@ -7,6 +7,7 @@ import { Metrics } from '../observe/metrics/metrics.ts'
 import type { QueueAndType } from '../observe/metrics/process-metrics.ts'
 import type { MetricsRegistry } from '../observe/metrics/registry.ts'
 import type { WorkerCounts } from '../observe/metrics/store-metrics.ts'
+import { ReadBudget } from '../observe/read-budget.ts'
 import type { Engine, WorkerSettings } from '../worker/engine.ts'
 import type { Runtime } from '../worker/runtime.ts'
 import { polledCounts } from './cached-counts.ts'
@@ -35,17 +36,22 @@ interface MetricsContext extends Pick<Engine, 'backend' | 'clock' | 'timers' | '
   /** Null if the application did not pass a registry. */
   readonly registry: MetricsRegistry | null
   readonly bucketSeconds: readonly number[] | undefined
+  readonly withStoreMetrics: boolean
 }
 
 export function createMetrics(context: MetricsContext): Metrics {
   const { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts, registry } = context
   const membership = new Membership(context)
+  const budget = new ReadBudget(backend)
+  const ask: typeof backend.ask = (...call) => budget.spend(() => backend.ask(...call))
   const source = {
+    budget,
+    withStoreMetrics: context.withStoreMetrics,
     bucketSeconds: context.bucketSeconds,
     ended: () => attemptCounts.all(),
     ...{ namespace, clock, timers, logger: context.logger, store: backend.backend.name },
     ping: () => backend.ask('store.health', {}),
-    queues: polledCounts(backend, clock),
+    queues: polledCounts({ ask }, clock),
     keys: (queues: readonly string[]) => readKeys(queues, backend),
     demand: async (input: DemandInput) =>
       (await import('../observe/metrics/demand.ts')).readQueueDemand(backend, input),
@@ -83,7 +89,7 @@ async function countLateLoading({ others }: Membership, backend: Engine['backend
 /** Reads the first page of keys of each queue in which a key may be blocked. */
 async function readKeys(queues: readonly string[], backend: Engine['backend']): Promise<KeyReading> {
   const pages = new Map<string, Reply<'key.list'>>()
-  const { policies, usage } = await backend.ask('queue.policy', { changes: [], usage: queues })
+  const { policies, usage } = await backend.ask('queue.policy', { changes: [], usage: queues, withExpectedWaits: true })
   for (const { queue, parked } of usage) {
     // Listing keys scans the backlog, so skip queues in which no claim has parked (deferred) a job. Fair queues do not
     // report that number.

@@ -17,7 +17,7 @@ export const workCommand: Command = {
   name: 'work',
   runsHandlers: true,
   usage:
-    'work MODULE [--queues A,B] [--concurrency N] [--resource NAME=VALUE] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--time-limit 5m] [--max-jobs N] [--wait-for-due 1m] [--metrics-port N] [--metrics-host HOST] [--metrics-buckets 1,10,60]',
+    'work MODULE [--queues A,B] [--concurrency N] [--resource NAME=VALUE] [--lease 30s] [--stop-deadline 20s] [--until-empty] [--time-limit 5m] [--max-jobs N] [--wait-for-due 1m] [--metrics-port N] [--metrics-host HOST] [--metrics-buckets 1,10,60] [--no-store-metrics]',
   summary: 'start a worker with the handlers that a module exports by default',
   options: {
     queues: {
@@ -53,6 +53,7 @@ export const workCommand: Command = {
       meaning: 'the address to serve metrics on; default 127.0.0.1, use 0.0.0.0 in a container',
     },
     'metrics-buckets': { type: 'string', meaning: 'the upper bounds of the histogram buckets, in seconds' },
+    'no-store-metrics': { type: 'boolean', meaning: "leave the store's gauges to another process" },
   },
   words: [1, 1],
   async run(context) {
@@ -60,7 +61,7 @@ export const workCommand: Command = {
     // Parse the deadline now, so that an invalid value fails at startup and not at shutdown.
     const deadline = durationFlag(flags, 'stop-deadline') ?? STOP_DEADLINE
     const address = metricsAddress(flags)
-    const metricsBucketSeconds = metricsBuckets(flags)
+    const connect = { metricsBucketSeconds: metricsBuckets(flags), storeMetrics: flags['no-store-metrics'] !== true }
     const limits = defined({
       signal: abortAfter(durationFlag(flags, 'time-limit')),
       maxJobs: numberFlag(flags, 'max-jobs'),
@@ -85,7 +86,7 @@ export const workCommand: Command = {
         withMetrics({ context, store, address }, () =>
           withSignals((signals) => work({ context, store, options, deadline, signals })),
         )
-      const result = await withStore(context, run, { mayCreate: true, connect: { metricsBucketSeconds } })
+      const result = await withStore(context, run, { mayCreate: true, connect })
       mayBlockExit = result.mayBlockExit
       return result.code
     } finally {

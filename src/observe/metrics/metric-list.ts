@@ -164,6 +164,10 @@ export const METRICS = {
     ['queue'],
     'Wait time of the oldest ready job, or 0 if there is none',
   ),
+  holdfast_queue_expected_wait_seconds: storeGauge(
+    ['queue'],
+    "The expectedWait of the queue's policy. Absent if it is not set",
+  ),
   holdfast_queue_paused: storeGauge(['queue'], '1 if the queue is paused, otherwise 0'),
   holdfast_queue_demand: storeGauge(
     ['queue'],

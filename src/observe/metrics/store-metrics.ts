@@ -1,23 +1,29 @@
 /**
- * Reads the store's gauges during a scrape, and recounts at most every 5 s. A slow or unavailable store does not delay
- * the scrape. Its metrics are omitted instead.
+ * Reads the store's gauges during a scrape. It recounts at most every 5 s, and only within its read budget. The store
+ * never delays a scrape: a slow store is reported with its previous count, and an unavailable one without any.
  */
-import type { QueueStats } from '../../backends/protocol/index.ts'
+import type { QueuePolicy, QueueStats } from '../../backends/protocol/index.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { JOB_STATES } from '../../core/job.ts'
 import type { StreamInfo } from '../../definitions/stream.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
+import type { ReadBudget } from '../read-budget.ts'
 import type { DemandInput, KeyReading } from './demand.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
-import { Counts } from './series.ts'
+import { Counts, Series } from './series.ts'
 
 /** A store that has to count jobs one by one stops at this number. */
 const COUNT_MAX = 100_000
 /** Listing keys costs a store call per queue, so only this many of the longest queues are checked for blocked keys. */
 const KEY_QUEUES_MAX = 20
 const COUNT_EVERY_MS = 5_000
-/** Counts that arrive too late for one scrape can be used by later scrapes for this long. */
-const COUNT_MAX_AGE_MS = 60_000
+/**
+ * How long scrapes report a count while the next one is slow, or after it has failed. The first limit is above the
+ * 5 minutes for which Prometheus uses a sample, and so above any useful scrape interval.
+ */
+const MAX_AGE_MS = { slow: 360_000, failed: 60_000 } as const
+/** The least number of consecutive requests in each part of a count. Further latency is charged as store time. */
+const ROUND_TRIPS = 2
 /** Keeps a scrape under one second. */
 const TIMEOUT_MS = 900
 
@@ -29,8 +35,12 @@ export interface StoreSource {
   readonly store: string
   readonly clock: Clock
   readonly timers: Timers
+  /** False if only `holdfast_store_up` is reported. */
+  readonly withStoreMetrics: boolean
+  readonly budget: ReadBudget
   /** Rejects when the store does not answer. */
   ping(): Promise<unknown>
+  /** Charges `budget` itself, because it may also count in the background. */
   queues(options: { readonly atMost: number }): Promise<readonly QueueStats[]>
   /** A queue without a blocked concurrency key may have no page. */
   keys(queues: readonly string[]): Promise<KeyReading>
@@ -43,6 +53,7 @@ export interface StoreSource {
 interface Reading {
   readonly startedAt: number
   readonly samples: Samples
+  maxAgeMs: number
 }
 
 export class StoreMetrics {
@@ -57,54 +68,68 @@ export class StoreMetrics {
 
   /** Never rejects. */
   async read(): Promise<Samples> {
-    const { store, clock } = this.#source
-    if (this.#lastCount === null || clock.monotonic() - this.#lastCount.startedAt >= COUNT_EVERY_MS) this.#startCount()
-    const [isUp] = await Promise.all([this.#succeedsInTime(this.#source.ping()), this.#succeedsInTime(this.#counting)])
+    const { store, clock, timers } = this.#source
+    let isUp = false
+    // The ping goes first, because it would time out behind a slow count on the same connection.
+    const refresh = async (): Promise<void> => {
+      await this.#source.ping()
+      isUp = true
+      if (this.#isCountDue()) this.#startCount()
+      await this.#counting
+    }
+    const timedOut = (): Error => new Error('the store did not respond in time')
+    await withDeadline(refresh(), TIMEOUT_MS, timers, timedOut).catch(() => undefined)
     const samples = new Map<MetricName, readonly Sample[]>()
     samples.set('holdfast_store_up', [{ labels: { store }, value: isUp ? 1 : 0 }])
     const fresh = [this.#lastCount, this.#lastDemand].flatMap((reading) =>
-      isUp && reading !== null && clock.monotonic() - reading.startedAt < COUNT_MAX_AGE_MS ? [...reading.samples] : [],
+      isUp && reading !== null && clock.monotonic() - reading.startedAt < reading.maxAgeMs ? [...reading.samples] : [],
     )
     return new Map([...samples, ...fresh])
   }
 
-  #succeedsInTime(work: Promise<unknown> | null): Promise<boolean> {
-    const timedOut = (): Error => new Error('the store did not respond in time')
-    return withDeadline(Promise.resolve(work), TIMEOUT_MS, this.#source.timers, timedOut).then(
-      () => true,
-      () => false,
-    )
+  #isCountDue(): boolean {
+    const { clock, budget, withStoreMetrics } = this.#source
+    if (!withStoreMetrics || budget.waitMs > 0) return false
+    return this.#lastCount === null || clock.monotonic() - this.#lastCount.startedAt >= COUNT_EVERY_MS
   }
 
   /** Starts a count unless one is still running. */
   #startCount(): void {
-    this.#counting ??= this.#count()
-      .catch(() => undefined)
-      .finally(() => {
-        this.#counting = null
-      })
+    this.#counting ??= this.#count().finally(() => {
+      this.#counting = null
+    })
   }
 
   /** The demand takes further calls, which must not hold back the other gauges. */
   async #count(): Promise<void> {
-    const startedAt = this.#source.clock.monotonic()
-    const { samples, ...input } = await readSamples(this.#source)
-    this.#lastCount = { startedAt, samples }
-    this.#lastDemand = { startedAt, samples: new Map(demandSamples(await this.#source.demand(input))) }
+    const { clock, budget } = this.#source
+    const start = { startedAt: clock.monotonic(), maxAgeMs: MAX_AGE_MS.slow }
+    try {
+      const { samples, ...input } = await readSamples(this.#source)
+      this.#lastCount = { ...start, samples }
+      const demand = await budget.spend(() => this.#source.demand(input), ROUND_TRIPS)
+      this.#lastDemand = { ...start, samples: new Map(demandSamples(demand)) }
+    } catch {
+      for (const reading of [this.#lastCount, this.#lastDemand])
+        if (reading !== null && reading.startedAt < start.startedAt) reading.maxAgeMs = MAX_AGE_MS.failed
+    }
   }
 }
 
 async function readSamples(source: StoreSource): Promise<DemandInput & { readonly samples: Samples }> {
-  const [queues, workers, topics, streams] = await Promise.all([
+  const { budget } = source
+  // The store user may have every permission except those for streams.
+  const readFleet = () => Promise.all([source.workers(), source.topics(), source.streams().catch(() => [])])
+  const [queues, [workers, topics, streams]] = await Promise.all([
     source.queues({ atMost: COUNT_MAX }),
-    source.workers(),
-    source.topics(),
-    // The store user may have every permission except those for streams.
-    source.streams().catch(() => []),
+    budget.spend(readFleet, ROUND_TRIPS),
   ])
-  const keys = await source.keys(longestQueues(queues, topics)).catch(() => null)
+  const keys = await budget.spend(() => source.keys(longestQueues(queues, topics)), ROUND_TRIPS).catch(() => null)
+  // Without the expected waits, the alerts would fire for jobs that wait as intended.
+  const policies = keys?.policies ?? (await source.keys([]).catch(() => null))?.policies ?? []
   const samples = new Map([
     ...queueSamples(queues),
+    ...expectedWaitSamples(queues, policies),
     ...(keys === null ? [] : blockedKeySamples(queues, keys)),
     ...workerSamples(workers),
     ...topicSamples(topics),
@@ -141,6 +166,19 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
     ['holdfast_lane_oldest_ready_seconds', oldest.all()],
     ['holdfast_lane_paused', paused.all()],
   ]
+}
+
+/** The series `other` has an expected wait only if all of its queues have one, and then has the shortest. */
+function expectedWaitSamples(queues: readonly QueueStats[], policies: readonly QueuePolicy[]): NamedSamples {
+  const waitMsOf = new Map(policies.map(({ queue, expectedWaitMs }) => [queue, expectedWaitMs]))
+  // Every queue takes part, so that the same queues are grouped as in the other gauges.
+  const waits = new Series(['queue'], () => ({ ms: Number.POSITIVE_INFINITY }))
+  for (const { queue } of queues) {
+    const wait = waits.at(queue)
+    wait.ms = Math.min(wait.ms, waitMsOf.get(queue) ?? 0)
+  }
+  const samples = waits.samples(({ ms }, labels) => (ms > 0 ? [{ labels, value: ms / 1_000 }] : []))
+  return [['holdfast_queue_expected_wait_seconds', samples]]
 }
 
 function longestQueues(queues: readonly QueueStats[], topics: readonly TopicInfo[]): readonly string[] {

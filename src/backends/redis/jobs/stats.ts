@@ -36,13 +36,15 @@ async function countJobs(session: RedisSession, queues: readonly string[]): Prom
   const ordinary = queues.filter((queue) => !session.isTopic(queue))
   await Promise.all([
     ...chunksOf(ordinary, queuesPerCall).map(async (chunk) => {
-      const keys = chunk.flatMap((queue) =>
-        scripts.queue_stats.repeatedKeys.map((role) => session.keys(queue).key(role)),
-      )
-      const counts = listOf(await servers.run(scripts.queue_stats, keys, []))
-      for (const [index, queue] of chunk.entries()) {
-        const start = index * VALUES_PER_QUEUE
-        statsByQueue.set(queue, decodeStats(queue, counts.slice(start, start + VALUES_PER_QUEUE)))
+      // The script may count only the first queues, so that it does not block the server for long.
+      for (let rest = chunk; rest.length > 0; ) {
+        const keys = rest.flatMap((queue) =>
+          scripts.queue_stats.repeatedKeys.map((role) => session.keys(queue).key(role)),
+        )
+        const rows = chunksOf(listOf(await servers.run(scripts.queue_stats, keys, [])), VALUES_PER_QUEUE)
+        for (const [index, queue] of rest.slice(0, rows.length).entries())
+          statsByQueue.set(queue, decodeStats(queue, rows[index] ?? []))
+        rest = rest.slice(Math.max(1, rows.length))
       }
     }),
     ...queues

@@ -1,4 +1,5 @@
 -- Counts the jobs of many queues on one server. Counts are the sizes of the sets, so they cannot drift.
+-- The reply omits the last queues if the first ones took many lookups. The caller asks for those again.
 --
 --! keys per queue: meta fifo ready scheduled retrying leases completed cancelled dlq parked blocked_children
 --!   step_index closed_step_index
@@ -20,6 +21,9 @@ local queue_pause = require('limits/queue_pause')
 local KEYS_PER_QUEUE = 13
 -- These bound the search for the oldest runnable job.
 local PRIORITIES_MAX, PARKED_GROUPS_MAX = 100, 500
+-- About 5 ms, during which no worker can claim.
+local LOOKUPS_MAX = 3000
+local lookups = 0
 
 local function oldest_in_fifo(key)
   -- A removed job leaves a placeholder entry in the list. That is rare, so try the first entry before reading 1,000.
@@ -40,6 +44,7 @@ local function oldest_in_ready(set, oldest)
   local entry, score = unpack(redis.call('ZRANGE', set, 0, 0, 'WITHSCORES'))
   for _ = 1, PRIORITIES_MAX do
     if not entry then break end
+    lookups = lookups + 1
     oldest = earlier(oldest, Entry.run_at(entry))
     entry, score = unpack(redis.call('ZRANGEBYSCORE', set, '(' .. score, '+inf', 'WITHSCORES', 'LIMIT', 0, 1))
   end
@@ -53,6 +58,7 @@ local function oldest_in_parked(set, oldest)
   for _ = 1, PARKED_GROUPS_MAX do
     local member = redis.call('ZRANGEBYLEX', set, from, '+', 'LIMIT', 0, 1)[1]
     if not member then break end
+    lookups = lookups + 1
     oldest = earlier(oldest, Parked.run_at(member))
     -- Skip the other jobs with this key and priority.
     from = '(' .. Parked.digest_and_rank(member) .. SortsAfter.DIGITS
@@ -112,5 +118,6 @@ for first_key = 1, #KEYS, KEYS_PER_QUEUE do
   for _, value in ipairs(read_stats(first_key)) do
     reply[#reply + 1] = value
   end
+  if lookups >= LOOKUPS_MAX then break end
 end
 return reply

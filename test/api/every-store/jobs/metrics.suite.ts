@@ -31,6 +31,14 @@ export function metricsSuite({ harness }: SuiteContext): void {
       expect(['1800', '7200', '+Inf'].map(upTo)).toEqual([0, 1, 1])
     })
 
+    it('report the expected wait of the queues that have one', async () => {
+      const hf = await harness().connect()
+      await hf.setPolicy('api', { expectedWait: '6h' })
+      await hf.enqueue(sync, 'a')
+      await hf.enqueue('task', null)
+      expect(valueIn(await scrape(), 'holdfast_queue_expected_wait_seconds')).toBe(21_600)
+    })
+
     it('count unique and debounced duplicates as deduplicated', async () => {
       const hf = await harness().connect()
       await hf.metrics()
