@@ -70,7 +70,7 @@ function projectOf(file: string): string {
 
 /** Folders and files that inject faults or use system tools. The test commands skip them on macOS and Windows. */
 const LINUX_ONLY = [
-  ...['browser', 'bundle', 'chaos', 'deploys', 'faults', 'move', 'package', 'servers', 'slow'].map(
+  ...['browser', 'bundle', 'chaos', 'deploys', 'faults', 'monitoring', 'move', 'package', 'servers', 'slow'].map(
     (name) => `system/${name}`,
   ),
   ...['fleet', 'postgres', 'redis', 'sqlite', 'transactional'].map((name) => `system/stores/${name}`),

@@ -42,9 +42,9 @@ jobs:
         run: |
           sudo apt-get update -q
           sudo apt-get install -y -q --no-install-recommends redis-server postgresql pgbouncer
-      - name: Install ffmpeg
+      - name: Install ffmpeg, promtool and amtool
         if: matrix.part == 'stores'
-        run: sudo apt-get install -y -q --no-install-recommends ffmpeg
+        run: sudo apt-get install -y -q --no-install-recommends ffmpeg prometheus prometheus-alertmanager
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.part == 'servers'
         with:

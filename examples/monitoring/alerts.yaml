@@ -3,6 +3,11 @@
 #
 # `hf_namespace` is the Holdfast namespace. On Kubernetes, `namespace` is the namespace of the pod, and grouping by
 # it keeps environments apart. Elsewhere both labels have the same value.
+#
+# One outage sends one notification. The rules leave out a symptom while the alert for its cause fires, and
+# alertmanager.yaml groups the queues. Inhibition in Alertmanager alone would release the symptoms as soon as the cause
+# is repaired. Here their `for` starts only then, which gives the backlog time to drain. Only a firing alert hides
+# another, because a cause that comes and goes could otherwise keep both silent.
 groups:
   - name: holdfast
     rules:
@@ -22,42 +27,63 @@ groups:
           summary: "At least one process cannot reach the {{ $labels.store }} store of {{ $labels.hf_namespace }}"
           runbook: "docs/operations/runbooks.md#holdfaststoreunavailable"
 
+      # Queues whose jobs wait on purpose. `other` stands for many queues, of which only one may be paused.
+      - record: holdfast:queue_waits_as_intended
+        expr: |
+          max by (namespace, hf_namespace, queue) (holdfast_queue_paused{queue!="other"}) == 1
+          or max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
+            <= max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
+
       - alert: HoldfastNoWorker
         expr: |
           max by (namespace, hf_namespace) (holdfast_workers{state="live"}) == 0
-          and on (namespace, hf_namespace) sum by (namespace, hf_namespace) (holdfast_queue_jobs{state="queued"}) > 0
+          and on (namespace, hf_namespace) (
+            holdfast_queue_jobs{state="queued"} > 0
+            unless on (namespace, hf_namespace, queue) holdfast:queue_waits_as_intended
+          )
         for: 2m
         labels: { severity: critical }
         annotations:
           summary: "Jobs in {{ $labels.hf_namespace }} are waiting, but there is no live worker"
           runbook: "docs/operations/runbooks.md#holdfastnoworker"
 
+      # Queues whose wait is intended, or has had another alert in the last 5 minutes.
+      - record: holdfast:queue_wait_explained
+        expr: |
+          max by (namespace, hf_namespace, queue) (
+            holdfast:queue_waits_as_intended
+            or holdfast_findings{kind="key_paused"}
+            or holdfast_queue_paused and on (namespace, hf_namespace)
+              max_over_time(ALERTS{alertname="HoldfastNoWorker",alertstate="firing"}[5m])
+            or max_over_time(ALERTS{
+              alertname="HoldfastFinding",
+              alertstate="firing",
+              kind=~"no_worker|no_handler|crowded_out|growing|wait_exceeded|resource_shortage|row_locked|jobs_(stalled|hanging|starved|blocked)|head_stuck|partition_.+"
+            }[5m])
+          )
+
+      # A queue's expected wait replaces the 300 s.
       - alert: HoldfastJobsWait
         expr: |
-          max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds) > 300
-          unless on (namespace, hf_namespace, queue) max by (namespace, hf_namespace, queue) (holdfast_queue_paused) == 1
+          max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
+          > (
+            max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
+            or 300 + 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
+          )
+          unless on (namespace, hf_namespace, queue) holdfast:queue_wait_explained
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "The oldest ready job in {{ $labels.queue }} has waited {{ $value | humanizeDuration }}"
           runbook: "docs/operations/runbooks.md#holdfastjobswait"
 
-      # The comparison is exact if the threshold is the bound of a bucket. The value itself is interpolated within a
-      # bucket, and can be several times too high, so the summary omits it.
-      - alert: HoldfastJobsStartLate
-        expr: |
-          histogram_quantile(0.95, sum by (namespace, hf_namespace, queue, le) (rate(holdfast_job_wait_duration_seconds_bucket[10m]))) > 60
-        for: 10m
-        labels: { severity: warning }
-        annotations:
-          summary: "The p95 queue latency of {{ $labels.queue }} is above 1 minute"
-          runbook: "docs/operations/runbooks.md#holdfastjobsstartlate"
-
       - alert: HoldfastBacklogGrows
         expr: |
           max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"}) > 1000
           and max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"})
             > 1.2 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"} offset 30m)
+          unless on (namespace, hf_namespace, queue) holdfast:queue_wait_explained
+          unless on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastJobsWait",alertstate="firing"}
         for: 30m
         labels: { severity: warning }
         annotations:
@@ -65,7 +91,7 @@ groups:
           runbook: "docs/operations/runbooks.md#holdfastbackloggrows"
 
       # New dead letters raise the alert, and it resolves as soon as none is open. Comparing only the open ones over
-      # time would miss a replay that fails again.
+      # time would miss a replay that fails again. Lost jobs are worse than failed attempts, so no warning hides them.
       - alert: HoldfastDeadLetters
         expr: |
           max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
@@ -79,17 +105,34 @@ groups:
             max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"} offset 15m)
             or 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
           )
-        labels: { severity: warning }
+          unless on (namespace, hf_namespace, queue)
+            max_over_time(ALERTS{alertname="HoldfastFinding",alertstate="firing",kind="failing",level="bad"}[15m])
+        labels: { severity: warning, kind: failing }
         annotations:
           summary: "{{ $labels.queue }} has new dead letters ({{ $value }} open)"
           runbook: "docs/operations/runbooks.md#holdfastdeadletters"
 
+      # Job types whose failures have another alert: the finding of their queue, or their own dead letters. Dead letters
+      # do not end an open alert, which would otherwise notify again after each of them.
+      - record: holdfast:type_failures_reported
+        expr: |
+          sum by (namespace, hf_namespace, queue, type) (holdfast_attempts_total)
+          and on (namespace, hf_namespace, queue)
+            ALERTS{alertname="HoldfastFinding",alertstate="firing",kind=~"failing|jobs_retrying"}
+          or sum by (namespace, hf_namespace, queue, type) (increase(holdfast_attempts_total{outcome="dlq"}[15m])) > 0
+          and on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastDeadLetters",alertstate="firing"}
+          unless on (namespace, hf_namespace, queue, type) ALERTS{kind="failing",alertstate="firing"}
+
+      # The last 2 minutes show a recovery, so that the alert does not start after the outage.
       - alert: HoldfastAttemptsFail
         expr: |
-          sum by (namespace, hf_namespace, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[10m]))
-          / sum by (namespace, hf_namespace, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[10m])) > 0.2
-        for: 10m
-        labels: { severity: warning }
+          sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[5m]))
+          / sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[5m])) > 0.2
+          unless sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[2m]))
+          / sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[2m])) < 0.05
+          unless on (namespace, hf_namespace, queue, type) holdfast:type_failures_reported
+        for: 5m
+        labels: { severity: warning, kind: failing }
         annotations:
           summary: "{{ $value | humanizePercentage }} of {{ $labels.type }} attempts are failing"
           runbook: "docs/operations/runbooks.md#holdfastattemptsfail"
@@ -97,17 +140,21 @@ groups:
       # The backoff of a step is no failed attempt. Tries whose step succeeds later do not count against it.
       - alert: HoldfastStepsFail
         expr: |
-          sum by (namespace, hf_namespace, type) (increase(holdfast_step_retries_total[15m])) >= 10
-          and sum by (namespace, hf_namespace, type) (increase(holdfast_step_retries_total[15m]))
-            > 2 * sum by (namespace, hf_namespace, type) (increase(holdfast_step_retries_recovered_total[15m]))
+          sum by (namespace, hf_namespace, queue, type) (increase(holdfast_step_retries_total[15m])) >= 10
+          and sum by (namespace, hf_namespace, queue, type) (increase(holdfast_step_retries_total[15m]))
+            > 2 * sum by (namespace, hf_namespace, queue, type) (increase(holdfast_step_retries_recovered_total[15m]))
+          unless on (namespace, hf_namespace, queue, type) holdfast:type_failures_reported
+          unless on (namespace, hf_namespace, queue, type) ALERTS{alertname="HoldfastAttemptsFail",alertstate="firing"}
         for: 10m
-        labels: { severity: warning }
+        labels: { severity: warning, kind: failing }
         annotations:
           summary: "Steps of {{ $labels.type }} keep failing, and most of them do not recover"
           runbook: "docs/operations/runbooks.md#holdfaststepsfail"
 
+      # `for` is longer than the range, so that the leases of a single crash do not raise the alert.
       - alert: HoldfastLeasesExpire
         expr: sum by (namespace, hf_namespace, queue) (increase(holdfast_leases_expired_total[15m])) > 3
+        for: 20m
         labels: { severity: warning }
         annotations:
           summary: "Leases in {{ $labels.queue }} keep expiring because workers crash or hang"
@@ -140,7 +187,12 @@ groups:
           runbook: "docs/operations/runbooks.md#holdfastqueuepaused"
 
       - alert: HoldfastPartitionBlocked
-        expr: max by (namespace, hf_namespace, topic) (holdfast_topic_oldest_head_seconds) > 3600
+        expr: |
+          max by (namespace, hf_namespace, topic) (holdfast_topic_oldest_head_seconds) > 3600
+          unless on (namespace, hf_namespace, topic) label_replace(
+            holdfast:queue_wait_explained or ALERTS{alertname="HoldfastJobsWait",alertstate="firing"},
+            "topic", "$1", "queue", "(.+)"
+          )
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -152,24 +204,64 @@ groups:
           max by (namespace, hf_namespace, stream, group) (holdfast_stream_lag) > 1000
           and max by (namespace, hf_namespace, stream, group) (holdfast_stream_lag)
             > max by (namespace, hf_namespace, stream, group) (holdfast_stream_lag offset 30m)
+          unless on (namespace, hf_namespace, stream) label_replace(
+            ALERTS{alertname="HoldfastFinding",alertstate="firing",kind=~"no_consumer|consumer_.+"},
+            "stream", "$1", "queue", "(.+)"
+          )
         for: 30m
         labels: { severity: warning }
         annotations:
           summary: "The lag of {{ $labels.group }} on {{ $labels.stream }} is {{ $value }} events and growing"
           runbook: "docs/operations/runbooks.md#holdfastgroupfallsbehind"
 
-      # Needs a process with the `findingsGauge` option, and also fires for a day after the last such process is gone.
-      # Pauses and dead letters have their own alerts above.
+      # The findings that can raise an alert, which needs a process with the `findingsGauge` option.
+      - record: holdfast:findings
+        expr: |
+          max by (namespace, hf_namespace, kind, level, queue) (
+            # Paused queues and dead letters have their own alerts. A rate limit and a key's short pause are intended.
+            holdfast_findings{kind!~"paused|dead_letters|rate_backlog"} > 0
+            unless holdfast_findings{kind="key_paused",level="warn"}
+            unless (
+              holdfast_findings{
+                kind=~"no_worker|no_handler|worker_silent|worker_problem|lease_expired|schedule_held|growing|wait_exceeded|resource_shortage|jobs_(stalled|hanging|starved|blocked)|partition_.+"
+              }
+              and on (namespace, hf_namespace) ALERTS{alertname="HoldfastNoWorker",alertstate="firing"}
+            )
+            unless (
+              holdfast_findings{kind=~"failing|jobs_retrying",level="warn"}
+              and on (namespace, hf_namespace, queue)
+                ALERTS{alertname=~"Holdfast(DeadLetters|AttemptsFail|StepsFail)",alertstate="firing"}
+              unless on (namespace, hf_namespace, kind, queue) ALERTS{alertname="HoldfastFinding",alertstate="firing"}
+            )
+            # A process that cannot reach the store repeats its last findings, which only keep their alerts open.
+            unless (
+              holdfast_findings and on (namespace, hf_namespace, instance) holdfast_store_up == 0
+              and on (namespace, hf_namespace) ALERTS{alertname="HoldfastStoreUnavailable",alertstate="firing"}
+              unless on (namespace, hf_namespace, kind, queue) ALERTS{alertname="HoldfastFinding",alertstate="firing"}
+            )
+            # A missing gauge counts for a day, unless nothing at all is scraped.
+            or (
+              max_over_time(holdfast_findings{kind="store_unchecked",level="bad"}[1d])
+              unless on (namespace, hf_namespace) holdfast_findings
+              and on () holdfast_store_up
+            )
+          )
+
+      # The subquery waits 3 minutes, because `for` would start again when the level changes. The level stays `bad` for
+      # 10 minutes, so that a problem that is fading does not return as a warning.
       - alert: HoldfastFinding
         expr: |
-          max by (namespace, hf_namespace, kind, level, queue) (holdfast_findings{kind!~"paused|dead_letters"}) > 0
-          or (
-            max by (namespace, hf_namespace, kind, level) (max_over_time(holdfast_findings{kind="store_unchecked",level="bad"}[1d]))
-            unless on (namespace, hf_namespace) holdfast_findings
+          (
+            max_over_time(holdfast:findings{level="bad"}[10m])
+            or on (namespace, hf_namespace, kind, queue) holdfast:findings
           )
-        for: 3m
+          and on (namespace, hf_namespace, kind, queue) holdfast:findings
+          and on (namespace, hf_namespace, kind, queue)
+            count_over_time(max by (namespace, hf_namespace, kind, queue) (holdfast:findings)[3m:10s]) >= 18
         labels:
           severity: '{{ if eq $labels.level "bad" }}critical{{ else }}warning{{ end }}'
         annotations:
           summary: "Holdfast reports {{ $labels.kind }} in {{ $labels.hf_namespace }}{{ with $labels.queue }}, queue {{ . }}{{ end }}"
+          # Replace this with the URL of your dashboard. Its overview describes each finding, and links to the repair.
+          dashboard: "https://example.com/admin/jobs/"
           runbook: "docs/operations/runbooks.md#holdfastfinding"

@@ -176,13 +176,19 @@ describe('the chat recipe', () => {
     onTestFinished(() => void server.close())
     const webhookUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
     const post = findingsPoster(staged.hf, { webhookUrl, dashboardUrl: 'https://app.test/jobs/' })
-    return { ...staged, chat, check: () => post().then(() => chat.messages.splice(0)) }
+    /** Returns the messages of that many checks. */
+    const check = async (times = 1) => {
+      for (let count = 0; count < times; count += 1) await post()
+      return chat.messages.splice(0)
+    }
+    return { ...staged, chat, check }
   }
   const saying = (text: string) => [{ blocks: [{ text: { text: expect.stringContaining(text) } }, {}] }]
+  const resolved = (kind: string) => [{ blocks: [{ text: { text: `Resolved: ${kind}` } }] }]
 
   it("posts a link to the repair, and users' text only as plain text", async () => {
     const reason = '<!channel> *now* <https://other.test|click>'
-    expect(await (await stageChat(reason)).check()).toMatchObject([
+    expect(await (await stageChat(reason)).check(2)).toMatchObject([
       {
         text: 'Holdfast has new findings',
         blocks: [
@@ -195,27 +201,56 @@ describe('the chat recipe', () => {
 
   it('posts a finding once although its text changes, and again when it turns bad or returns', async () => {
     const { client, job, check, pass, done } = await stageChat()
-    expect(await check()).toMatchObject(saying('[warn] mail: paused'))
+    expect(await check(2)).toMatchObject(saying('[warn] mail: paused'))
     await pass(600_000)
     expect(await check()).toEqual([])
     await pass(3_600_000)
     expect(await check()).toMatchObject(saying('[bad] mail: paused'))
     await done(client.cancel(job.id))
-    for (let count = 0; count < 5; count += 1) expect(await check()).toEqual([])
+    expect(await check(5)).toMatchObject(resolved('paused'))
     await done(client.enqueue('task', null, { queue: 'mail' }))
-    expect(await check()).toMatchObject(saying('[warn] mail: paused'))
+    expect(await check(2)).toMatchObject(saying('[warn] mail: paused'))
+  })
+
+  it('posts neither the start nor the end of a finding that only one check reports', async () => {
+    const { client, job, check, done } = await stageChat()
+    expect(await check()).toEqual([])
+    await done(client.cancel(job.id))
+    expect(await check(6)).toEqual([])
+  })
+
+  it('posts the queues of one kind as one problem, and again with the queue that joins it', async () => {
+    const { client, check, done } = await stageChat()
+    const pause = (queue: string) => done(client.pause(queue).then(() => client.enqueue('task', null, { queue })))
+    for (let n = 1; n < 20; n += 1) await pause(`queue${n}`)
+    const overview = { text: { text: '<https://app.test/jobs/|Open in the dashboard>' } }
+    expect(await check(3)).toMatchObject([
+      { blocks: [{ text: { text: expect.stringContaining('and 10 more') } }, overview] },
+    ])
+    await pause('zebra')
+    expect(await check(3)).toMatchObject(saying('[warn] zebra: paused'))
+  })
+
+  it('posts the end of a problem only after a complete check', async () => {
+    const { client, job, link, check, done } = await stageChat()
+    link.mockImplementation((type) => type === 'entity.kinds' && refuse())
+    expect(await check(2)).toHaveLength(1)
+    await done(client.cancel(job.id))
+    expect(await check(6)).toEqual([])
+    link.mockReset()
+    expect(await check()).toMatchObject(resolved('paused'))
   })
 
   it('retries a failed post, and posts an outage once without repeating the findings after it', async () => {
     const { chat, link, check } = await stageChat()
     chat.status = 429
-    await expect(check()).rejects.toThrow('429')
+    await expect(check(2)).rejects.toThrow('429')
     chat.status = 200
     expect(await check()).toMatchObject(saying('paused'))
     link.mockImplementation(refuse)
-    expect(await check()).toMatchObject(saying('could not read the findings'))
-    for (let count = 0; count < 5; count += 1) expect(await check()).toEqual([])
+    expect(await check(2)).toMatchObject(saying('could not read the findings'))
+    expect(await check(5)).toEqual([])
     link.mockReset()
-    expect(await check()).toEqual([])
+    expect(await check(6)).toMatchObject(resolved('store_outage'))
   })
 })

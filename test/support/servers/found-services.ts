@@ -5,5 +5,5 @@ const set = process.argv[2] ?? 'all'
 
 export const services = await findServices(set)
 
-// Its tests find it again, but must not be the ones to install it.
-if (set !== 'core') await findService('pgbouncer')
+// Their tests find these again, but must not be the ones to install them.
+if (set !== 'core') for (const name of ['pgbouncer', 'promtool', 'amtool'] as const) await findService(name)

@@ -57,8 +57,8 @@ const OLDEST_REDIS = 7
 const OLDEST_POSTGRES = 13
 const OLDEST_FFMPEG = 5.1
 
-/** PgBouncer is always a local program, which its few tests find with `findService`. */
-type ServiceName = keyof Services | 'pgbouncer'
+/** PgBouncer, promtool and amtool are always local programs, which their few tests find with `findService`. */
+type ServiceName = keyof Services | 'pgbouncer' | 'promtool' | 'amtool'
 
 const NEEDS: Readonly<Record<ServiceName, Need>> = {
   redis: {
@@ -130,6 +130,20 @@ const NEEDS: Readonly<Record<ServiceName, Need>> = {
     problem: () => null,
     image: null,
     packages: ['pgbouncer'],
+  },
+  promtool: {
+    what: "Prometheus's promtool (it evaluates the alert rules)",
+    programs: ['promtool'],
+    problem: () => null,
+    image: null,
+    packages: ['prometheus'],
+  },
+  amtool: {
+    what: "Alertmanager's amtool (it checks the Alertmanager configuration)",
+    programs: ['amtool'],
+    problem: () => null,
+    image: null,
+    packages: ['prometheus-alertmanager'],
   },
 }
 
