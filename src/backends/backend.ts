@@ -31,6 +31,8 @@ export interface BackendLimits {
   readonly scansBesideClaims?: boolean
   /** Set if an open transaction locks only its own rows. The store then supports `locksOf` in `job.states`. */
   readonly hasRowLocks?: boolean
+  /** Set if a list of all queues has to scan each queue separately, and to merge them. */
+  readonly listsByQueue?: boolean
   /** Set if the store supports `memoryOf` in `store.health`. */
   readonly measuresMemory?: boolean
 }

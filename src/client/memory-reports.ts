@@ -1,5 +1,5 @@
 /** Reads the memory of every queue of a Redis store, and that of its other keys. */
-import type { MemoryReport } from '../backends/protocol/index.ts'
+import type { MemoryReport, QueueStats } from '../backends/protocol/index.ts'
 import { batchesOf } from '../core/values/chunks.ts'
 import type { Holdfast } from './client.ts'
 import { clientInternals } from './client-internals.ts'
@@ -8,9 +8,12 @@ export type { MemoryReport, QueueMemory } from '../backends/protocol/index.ts'
 
 const CONCURRENT_READS = 10
 
-export async function readMemoryReports(store: Holdfast): Promise<readonly MemoryReport[]> {
+export async function readMemoryReports(
+  store: Holdfast,
+  queues: readonly QueueStats[],
+): Promise<readonly MemoryReport[]> {
   const { backend } = clientInternals(store).engine
-  const withJobs = (await store.queues()).map(({ queue }) => queue)
+  const withJobs = queues.map(({ queue }) => queue)
   const withEntities = (await backend.ask('entity.kinds', { countMax: 1 })).kinds.map(({ queue }) => queue)
   const reports: MemoryReport[] = []
   for (const batch of batchesOf([null, ...new Set([...withJobs, ...withEntities])], CONCURRENT_READS)) {

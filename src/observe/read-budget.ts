@@ -23,11 +23,14 @@ export class ReadBudget {
   /** The round trips that were charged in full, because the latency was not known yet. */
   #chargedTrips = 0
 
-  constructor(private readonly store: Store) {}
+  constructor(
+    private readonly store: Store,
+    private readonly allowanceMs = ALLOWANCE_MS,
+  ) {}
 
   /** The time until the next read may start. Zero while the allowance lasts. */
   get waitMs(): number {
-    return Math.max(0, this.#repaidAt - this.store.clock.monotonic() - BUDGET_FACTOR * ALLOWANCE_MS)
+    return Math.max(0, this.#repaidAt - this.store.clock.monotonic() - BUDGET_FACTOR * this.allowanceMs)
   }
 
   /** Waits for the budget, and then runs `read`. */

@@ -86,6 +86,7 @@ export class RedisBackend implements Backend {
     claimJobs: BATCH.claimJobs,
     isSharded: false,
     scansBesideClaims: true,
+    listsByQueue: true,
     measuresMemory: true,
   }
   private changeCount = 0

@@ -35,7 +35,10 @@ export const doctorCommand: Command = {
   usage: 'doctor [--strict]',
   summary: 'check the installation and the store, and suggest fixes',
   options: {
-    strict: { type: 'boolean', meaning: 'also exit with 1 for any finding, including warnings' },
+    strict: {
+      type: 'boolean',
+      meaning: 'also exit with 1 for any finding, including warnings, and search all of a huge backlog',
+    },
   },
   async run(context) {
     const url = storeUrl(context)

@@ -27,9 +27,12 @@ export async function runCheck(name: string, check: () => Promise<Check>): Promi
 }
 
 const UNCHECKED = 'store_unchecked'
+/** The name of the note about a search that has stopped at its bound. */
+export const PARTIAL = 'backlog search'
 export const NOT_MEASURED = 'not measured'
 
-export const isUnfinished = ({ name, found }: Check): boolean => name === UNCHECKED || found.startsWith(NOT_MEASURED)
+export const isUnfinished = ({ name, found }: Check): boolean =>
+  name === UNCHECKED || name === PARTIAL || found.startsWith(NOT_MEASURED)
 
 /** Returns the handler for the failure of a check that could only have given notes. */
 export const unchecked =

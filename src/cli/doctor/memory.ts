@@ -1,6 +1,6 @@
 /** Shows the memory of each queue on Redis, and reports the keys that are too large to move. */
 
-import type { FullHealth } from '../../client/full-health.ts'
+import type { FullHealth, SharedReads } from '../../client/full-health.ts'
 import {
   type MemoryReport,
   type QueueMemory,
@@ -21,9 +21,9 @@ const HIDDEN_ADVICE = {
 const LARGE_KEY_ADVICE =
   'do not reshard until the key is smaller: drain the backlog, or archive or purge finished jobs (docs/operations/redis.md#large-keys)'
 
-export async function checkMemory(store: Holdfast, health: FullHealth): Promise<readonly Check[]> {
+export async function checkMemory(store: Holdfast, health: FullHealth, reads: SharedReads): Promise<readonly Check[]> {
   if (health.store.name !== 'redis') return []
-  return [...(await checkLimit(store).catch(unchecked('the memory limit'))), ...(await checkQueues(store))]
+  return [...(await checkLimit(store).catch(unchecked('the memory limit'))), ...(await checkQueues(store, reads))]
 }
 
 async function checkLimit(store: Holdfast): Promise<readonly Check[]> {
@@ -33,10 +33,10 @@ async function checkLimit(store: Holdfast): Promise<readonly Check[]> {
   return [note(`memory ${hidden}`, found, HIDDEN_ADVICE[hidden])]
 }
 
-async function checkQueues(store: Holdfast): Promise<readonly Check[]> {
+async function checkQueues(store: Holdfast, reads: SharedReads): Promise<readonly Check[]> {
   let reports: readonly MemoryReport[]
   try {
-    reports = await readMemoryReports(store)
+    reports = await readMemoryReports(store, await reads.queues)
   } catch (error) {
     if (isHoldfastError(error) && error.code === 'STORE_TIMEOUT')
       return [note('memory', `${NOT_MEASURED}: ${describeError(error).line}`, 'run doctor closer to the store')]

@@ -30,13 +30,13 @@ export async function checkStore(context: CommandContext, url: string): Promise<
     const health = await readFullHealth(store)
     const now = Date.now() + (health.store.clockAheadMs ?? 0)
     const blobs = await loadOption(context, 'blobs')
-    const workers = readAllWorkers(store)
+    const reads = { workers: readAllWorkers(store), queues: store.queues() }
     const workloadChecks = await Promise.all([
       runCheck('writable', () => checkWritable(store)),
       blobs === undefined ? [] : checkBlobs(blobs),
-      ...checkWork(store, workers, now),
-      checkFindings(store, workers, health.warnings, context.flags.strict === true),
-      checkMemory(store, health),
+      ...checkWork(store, reads, now),
+      checkFindings(store, reads, health.warnings, context.flags.strict === true),
+      checkMemory(store, health, reads),
       checkLargeValues(store, health).catch(unchecked('for large values')),
       checkRetention(store).catch(unchecked('the retention')),
     ])

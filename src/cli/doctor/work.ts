@@ -2,7 +2,7 @@
  * The `doctor` checks of the workload: workers, queues and schedules without a worker, expired leases and dead letters.
  */
 
-import type { Workers } from '../../client/full-health.ts'
+import type { SharedReads, Workers } from '../../client/full-health.ts'
 import { type Holdfast, type QueuePolicy, type QueueStats, type ScheduleInfo, VERSION } from '../../index.ts'
 import { isWaitExpected } from '../../observe/findings/expected-wait.ts'
 import {
@@ -28,17 +28,17 @@ const QUEUES_CHECK = 'lanes'
 export const PROBE_QUEUE = 'holdfast.doctor'
 
 /** Runs the checks concurrently, so that an unresponsive store costs only one timeout. `now` is the store's time. */
-export function checkWork(store: Holdfast, workers: Promise<Workers>, now: number): readonly Promise<Check>[] {
+export function checkWork(store: Holdfast, { workers, queues }: SharedReads, now: number): readonly Promise<Check>[] {
   return [
     runCheck('workers', async () => checkWorkers(await workers)),
     runCheck('versions', async () => checkVersions(await workers)),
     runCheck(QUEUES_CHECK, async () =>
-      checkQueues(...(await Promise.all([store.queues(), workers, store.policies().catch(() => [])]))),
+      checkQueues(...(await Promise.all([queues, workers, store.policies().catch(() => [])]))),
     ),
     runCheck('schedules', async () => checkSchedules(await store.schedules(), await workers, now)),
     runCheck('leases', () => checkLeases(store, now)),
     runCheck('newest job', () => checkNewest(store, now)),
-    runCheck('dead letters', () => checkDeadLetters(store)),
+    runCheck('dead letters', async () => checkDeadLetters(await queues)),
   ]
 }
 
@@ -137,13 +137,13 @@ async function checkNewest(store: Holdfast, now: number): Promise<Check> {
   return wrong('newest job', `${found}, ${showSpan(skewMs)} ahead of the store's clock`, advice)
 }
 
-async function checkDeadLetters(store: Holdfast): Promise<Check> {
-  const { counts, replayed = 0 } = await store.stats()
-  if (counts.dlq === 0) return ok('dead letters', 'none')
-  const open = counts.dlq - replayed
+function checkDeadLetters(queues: readonly QueueStats[]): Check {
+  const total = queues.reduce((sum, { counts }) => sum + counts.dlq, 0)
+  if (total === 0) return ok('dead letters', 'none')
+  const open = queues.reduce((sum, { replayed = 0 }) => sum - replayed, total)
   const repair = 'list them with holdfast dlq, fix the cause, then run holdfast redrive ID, or redrive --all'
-  const advice = replayed === 0 ? repair : `${showNumber(open)} open: ${repair}`
-  return note('dead letters', showNumber(counts.dlq), open === 0 ? 'all were replayed' : advice)
+  const advice = open === total ? repair : `${showNumber(open)} open: ${repair}`
+  return note('dead letters', showNumber(total), open === 0 ? 'all were replayed' : advice)
 }
 
 function nameList(all: readonly string[]): string {

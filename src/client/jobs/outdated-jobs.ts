@@ -8,6 +8,7 @@ import type { FinishedPage, Heartbeat } from '../../backends/protocol/index.ts'
 import { TERMINAL_STATES, type TerminalState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { SCHEDULED_JOB_MIN_MS } from '../../definitions/retention.ts'
+import { ReadBudget } from '../../observe/read-budget.ts'
 import { seenWorkers } from '../../worker/worker-list.ts'
 import type { Holdfast } from '../client.ts'
 import { clientInternals } from '../client-internals.ts'
@@ -33,7 +34,8 @@ export async function findOutdatedJobs(store: Holdfast): Promise<readonly Outdat
   const { workers } = await seenWorkers(backend)
   const live = workers.filter(({ heartbeatAgoMs }) => heartbeatAgoMs <= DEFAULTS.workerLiveMs)
   const endsAt = clock.monotonic() + TIME_LIMIT_MS
-  const hasTime = (): boolean => clock.monotonic() < endsAt
+  const budget = new ReadBudget(backend)
+  const hasTime = (): boolean => clock.monotonic() + budget.waitMs < endsAt
   const found: OutdatedJobs[] = []
   for (const { queue, counts } of (await backend.ask('queue.stats', { queues: null, atMost: 1 })).queues) {
     const own = live.filter(({ queues }) => queues.includes(queue))
@@ -41,7 +43,7 @@ export async function findOutdatedJobs(store: Holdfast): Promise<readonly Outdat
       const ageMs = Math.max(...own.map((worker) => longestAge(worker, queue, state)))
       if (!Number.isFinite(ageMs)) continue
       const limit = { queue, state, ageMs }
-      found.push({ ...limit, ...(await countOutdated(backend, limit, hasTime)) })
+      found.push({ ...limit, ...(await countOutdated(backend, limit, budget, hasTime)) })
     }
   }
   return found.filter(({ outdated }) => outdated > 0)
@@ -57,12 +59,18 @@ function longestAge({ retentionMs, definitions = [] }: Heartbeat, queue: string,
   return Math.max(...[ages?.[state], ...ofTypes].map((ageMs) => ageMs ?? Infinity))
 }
 
-async function countOutdated(backend: BackendActor, { queue, state, ageMs }: AgeLimit, hasTime: () => boolean) {
+async function countOutdated(
+  backend: BackendActor,
+  { queue, state, ageMs }: AgeLimit,
+  budget: ReadBudget,
+  hasTime: () => boolean,
+) {
   let outdated = 0
   let pinned = 0
   let after: number | null = null
   do {
-    const page: FinishedPage = await backend.ask('queue.finished', { queue, state, after })
+    const read = (): Promise<FinishedPage> => backend.ask('queue.finished', { queue, state, after })
+    const page: FinishedPage = await (after === null ? budget.spend(read) : budget.pace(read))
     const cutoff = page.nowMs - ageMs
     const old = page.jobs.filter(({ finishedAt }) => finishedAt <= cutoff)
     // A job that expires soon may only have the minimum retention of scheduled jobs.

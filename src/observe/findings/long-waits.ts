@@ -8,10 +8,11 @@ import type { QueueStats, RateLimit, SeriesBucket, SeriesPoint } from '../../bac
 import { stepTriesIn } from '../../core/series.ts'
 import { awaitsBackoff } from '../../core/steps/backoff.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
-import type { ExplainReader } from '../explain/explain-context.ts'
 import { formatDuration, formatNumber } from '../explain/wording.ts'
 import { type Finding, finding } from './finding.ts'
+import { readQueueUsage } from './queue-usage.ts'
 import { GRACE_MS, hasOldJob, LONG_BACKLOG_MS } from './rules.ts'
+import type { Evidence } from './stuck/evidence.ts'
 
 /** Longer than all retries of the default policy. */
 const STANDSTILL_MS = 300_000
@@ -19,19 +20,17 @@ const SAMPLE = { type: null, limit: 50, cursor: null, isOldestFirst: true, timeL
 const SEQUENCES_MAX = 5
 const CONCURRENT_READS = 10
 
-type LastHour = { readonly nowMs: number; readonly minutes: readonly SeriesBucket[] }
-
 export async function readLongWaits(
   queues: readonly QueueStats[],
-  reader: ExplainReader,
-  lastHour: LastHour,
+  minutes: readonly SeriesBucket[],
+  evidence: Evidence,
 ): Promise<readonly Finding[]> {
   const backlogs = queues.filter(hasOldJob)
   const reads = [
-    () => readRateBacklogs(backlogs, reader.backend),
+    () => readRateBacklogs(backlogs, evidence),
     ...queues
-      .filter((stats) => mayHaveBlockedSequence(stats, lastHour.minutes))
-      .map((stats) => () => readBlockedSequence(stats, reader.backend, lastHour.nowMs)),
+      .filter((stats) => mayHaveBlockedSequence(stats, minutes))
+      .map((stats) => () => readBlockedSequence(stats, evidence.backend, evidence.nowMs)),
   ]
   const findings: Finding[] = []
   for (const batch of batchesOf(reads, CONCURRENT_READS))
@@ -39,16 +38,17 @@ export async function readLongWaits(
   return findings
 }
 
-async function readRateBacklogs(backlogs: readonly QueueStats[], backend: BackendActor): Promise<readonly Finding[]> {
-  if (backlogs.length === 0) return []
-  const { policies, usage } = await backend.ask('queue.policy', {
-    changes: [],
-    usage: backlogs.map(({ queue }) => queue),
-  })
-  return backlogs.flatMap((stats) => {
-    const rate = policies.find(({ queue }) => queue === stats.queue)?.rate
-    return rate ? rateBacklog(stats, rate, usage.find(({ queue }) => queue === stats.queue)?.tokens ?? 0) : []
-  })
+async function readRateBacklogs(backlogs: readonly QueueStats[], evidence: Evidence): Promise<readonly Finding[]> {
+  const long = new Map<string, readonly [QueueStats, RateLimit]>()
+  for (const stats of backlogs) {
+    const rate = (await evidence.policyOf(stats))?.rate
+    // Tokens only shorten a backlog, so those of a short one need not be read.
+    if (rate && rateBacklog(stats, rate, 0).length > 0) long.set(stats.queue, [stats, rate])
+  }
+  const usage = await readQueueUsage(long.keys(), evidence.backend)
+  return [...long.values()].flatMap(([stats, rate]) =>
+    rateBacklog(stats, rate, usage.find(({ queue }) => queue === stats.queue)?.tokens ?? 0),
+  )
 }
 
 function rateBacklog({ queue, counts }: QueueStats, rate: RateLimit, tokens: number): readonly Finding[] {

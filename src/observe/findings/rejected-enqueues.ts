@@ -4,6 +4,7 @@ import type { QueuePolicy, QueueStats, RateLimit, SeriesBucket } from '../../bac
 import { isTerminal, JOB_STATES } from '../../core/job.ts'
 import { formatDuration, formatNumber, pluralize } from '../explain/wording.ts'
 import { type Finding, finding } from './finding.ts'
+import { readQueueUsage } from './queue-usage.ts'
 import { GRACE_MS } from './rules.ts'
 import { byQueue, finishedCount, sumBuckets } from './series-totals.ts'
 import type { Workload } from './stalled-jobs.ts'
@@ -23,8 +24,10 @@ export async function readRejectedEnqueues(
     const rate = rates.get(stats.queue)
     return rate != null && mayBeSaturated(stats, rate, recent.get(stats.queue) ?? [])
   })
-  if (saturated.length === 0) return []
-  const { usage } = await backend.ask('queue.policy', { changes: [], usage: saturated.map(({ queue }) => queue) })
+  const usage = await readQueueUsage(
+    saturated.map(({ queue }) => queue),
+    backend,
+  )
   return usage.flatMap(({ queue, throttles }) => {
     const rate = rates.get(queue)
     const rejected = throttles.find(({ reason }) => reason === 'ENQUEUE_RATE_EXCEEDED')

@@ -16,10 +16,13 @@ import { formatDuration } from '../explain/wording.ts'
 import { isStalled, readOldest } from './backlog-progress.ts'
 import { type Finding, finding, notChecked } from './finding.ts'
 import { readLongWaits } from './long-waits.ts'
+import { rotationOf } from './queue-rotation.ts'
+import { readQueueUsage } from './queue-usage.ts'
 import { GRACE_MS, hasOldJob, LOADING_ADVICE, LONG_WAIT_MS, unexplainedWait, workersServing } from './rules.ts'
+import { isHugeBacklog, ScanBudget, type ScanMode } from './scan-budget.ts'
 import { typesFinishedSince } from './series-totals.ts'
 import { Evidence } from './stuck/evidence.ts'
-import { readStuckJobs } from './stuck/stuck-jobs.ts'
+import { findStuckJobs, hasUnfinishedJobs, searchCandidates } from './stuck/stuck-jobs.ts'
 import { adviceForProblem, levelOfProblem } from './worker-problems.ts'
 
 const CONCURRENT_READS = 10
@@ -45,6 +48,7 @@ export interface Workload {
   readonly minutes: readonly SeriesBucket[]
   /** True if the caller prefers a complete answer to a quick one. */
   readonly canWait?: boolean
+  readonly scanMode?: ScanMode | undefined
 }
 
 interface Suspect {
@@ -54,25 +58,62 @@ interface Suspect {
 }
 
 export async function readStalledJobs(reader: ExplainReader, workload: Workload): Promise<readonly Finding[]> {
-  const suspects = await readSuspects(reader, workload)
+  const { backend } = reader
+  const { nowMs, workers, minutes, canWait = false, scanMode = 'continued' } = workload
+  const isHuge = await isHugeBacklog(workload.queues, backend)
+  const evidence = new Evidence(reader, nowMs, workers, minutes, workload.queues)
+  const budget = isHuge ? new ScanBudget(backend, scanMode) : null
+  const failures: unknown[] = []
+  const orNone = (error: unknown): readonly never[] => {
+    failures.push(error)
+    return []
+  }
+  const candidatesIn = await searchCandidates(workload.queues, evidence, { budget, canWait }).catch(
+    (error: unknown) => () => Promise.reject(error),
+  )
+  const check = async (queues: readonly QueueStats[]): Promise<readonly Finding[]> => {
+    const known = [
+      ...(await examineAll({ ...workload, queues }, evidence)),
+      ...(await readLongWaits(queues, minutes, evidence)),
+    ]
+    const stuck = candidatesIn(queues.map(({ queue }) => queue)).then((jobs) => findStuckJobs(jobs, evidence, known))
+    return [...known, ...(await stuck.catch(orNone))]
+  }
+  const findings = await (isHuge
+    ? rotationOf(backend).checkSome(byUrgency(workload), check, new ScanBudget(backend, scanMode), nowMs)
+    : rotationOf(backend).checkAll(workload.queues, check))
+  if (failures.length === 0) return findings
+  // A failed search for warnings must not hide a finding that fails `doctor`.
+  const severe = findings.find(({ level }) => level === 'bad')
+  if (severe === undefined) throw failures[0]
+  return [...findings, notChecked('for stuck jobs', null, severe.queue)]
+}
+
+/** A check may reach only the first queues. Broken workers lead, because their finding fails `doctor`. */
+function byUrgency({ queues, workers, minutes, nowMs }: Workload): readonly QueueStats[] {
+  const broken = workers.filter(({ problems }) => problems?.length)
+  const urgencyOf = (stats: QueueStats): number => {
+    if (!hasOldJob(stats)) return 0
+    const isStill = typesFinishedSince(minutes, stats.queue, nowMs - GRACE_MS).size === 0
+    return 1 + Number(isStill) + 2 * Number(workersServing(stats.queue, broken).length > 0)
+  }
+  return queues
+    .filter(hasUnfinishedJobs)
+    .map((stats) => ({ stats, urgency: urgencyOf(stats) }))
+    .sort((a, b) => b.urgency - a.urgency || (b.stats.oldestReadyMs ?? 0) - (a.stats.oldestReadyMs ?? 0))
+    .map(({ stats }) => stats)
+}
+
+async function examineAll(workload: Workload, evidence: Evidence): Promise<readonly Finding[]> {
   const findings = new Map<string, Finding>()
-  for (const batch of batchesOf(suspects, CONCURRENT_READS)) {
-    // Every reply has the policies of all queues, so a batch shares one.
-    const usage = [...new Set(batch.map(({ stats }) => stats.queue))]
-    const policies = await reader.backend.ask('queue.policy', { changes: [], usage })
-    const found = await Promise.all(batch.map((suspect) => examine(suspect, reader, workload, policies)))
+  for (const batch of batchesOf(await readSuspects(evidence, workload), CONCURRENT_READS)) {
+    const policies = (await Promise.all(batch.map(({ stats }) => evidence.policyOf(stats)))).flatMap((it) => it ?? [])
+    const limited = policies.flatMap(({ queue, maxInFlight, rate }) => ((maxInFlight ?? rate) === null ? [] : queue))
+    const limits = { policies, usage: await readQueueUsage(limited, evidence.backend) }
+    const found = await Promise.all(batch.map((suspect) => examine(suspect, evidence, workload, limits)))
     for (const each of found.flat()) findings.set(`${each.queue} ${each.text}`, each)
   }
-  const { nowMs, queues, workers, minutes } = workload
-  const known = [...findings.values(), ...(await readLongWaits(queues, reader, workload))]
-  const evidence = new Evidence(reader, nowMs, workers, minutes, queues)
-  const stuck = await readStuckJobs(queues, evidence, known, workload.canWait).catch((error: unknown) => {
-    // A failed search for warnings must not hide a finding that fails `doctor`.
-    const severe = known.find(({ level }) => level === 'bad')
-    if (severe === undefined) throw error
-    return [notChecked('for stuck jobs', null, severe.queue)]
-  })
-  return [...known, ...stuck]
+  return [...findings.values()]
 }
 
 async function readSuspects({ backend }: ExplainReader, workload: Workload): Promise<readonly Suspect[]> {

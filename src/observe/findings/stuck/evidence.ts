@@ -77,7 +77,7 @@ export class Evidence {
     return running
   }
 
-  async policyOf({ queue }: StoredJob): Promise<QueuePolicy | undefined> {
+  async policyOf({ queue }: { readonly queue: string }): Promise<QueuePolicy | undefined> {
     this.#policies ??= this.backend
       .ask('queue.policy', { changes: [], withExpectedWaits: true })
       .then(({ policies }) => new Map(policies.map((policy) => [policy.queue, policy])))

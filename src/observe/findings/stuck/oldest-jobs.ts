@@ -1,75 +1,156 @@
 /**
- * Reads the oldest job of each queue and type in a state. Every page excludes the types that were already found, so a
- * numerous type takes one page. No index has the type, though, and the store scans past that type's jobs. A search that
- * runs out of pages or time therefore continues in the client's next check. Such a partial search needs a recent
- * complete one to stand in for the rest. Otherwise, a caller that can wait reads to the end.
+ * Searches for the oldest job of each queue and type in a state. Every page excludes the types that were already found,
+ * so a numerous type takes one page. No index has the type, though, and the store scans past that type's jobs. A search
+ * that runs out of pages or time therefore continues in the client's next check.
  */
 import type { BackendActor } from '../../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../../backends/protocol/index.ts'
+import { queueOf } from '../../../backends/shared/retention.ts'
 import type { JobId, JobState } from '../../../core/job.ts'
 import { STUCK_MS, typeKey } from '../../../core/suspect-jobs.ts'
-import { batchesOf } from '../../../core/values/chunks.ts'
+import { batchesOf, groupBy } from '../../../core/values/chunks.ts'
+import { isRecent, type ScanBudget } from '../scan-budget.ts'
 
-const PAGE = { queue: null, type: null, isOldestFirst: true, limit: 200, timeLimitMs: 200 } as const
+const PAGE_JOBS = 200
+/** A queue's page is often all of one type, so it has only this many jobs for each type that the queue has shown. */
+const JOBS_PER_TYPE = 5
+const PAGE_MS = { ordinary: 200, huge: 50 } as const
 const PAGES_MAX = 8
+const CONCURRENT_QUEUES = 10
+const ROUND_TRIPS_PER_PAGE = 3
 const JOBS_PER_READ = 500
 
-type IdsByType = ReadonlyMap<string, JobId>
+/** A queue, or null for all queues at once. */
+type Scope = string | null
 
-interface Search {
-  readonly cursor: string | null
-  readonly found: IdsByType
-  /** The result of the last complete search. It stands in for the types that this search has not reached. */
-  readonly previous: IdsByType
-  readonly completedAt: number
-}
+class Search {
+  /** The scopes that the current pass has not finished. */
+  #cursors = new Map<Scope, string | null>()
+  #found = new Map<string, JobId>()
+  /** The result of the last complete pass. It stands in for the types that the current pass has not reached. */
+  #previous: ReadonlyMap<string, JobId> = new Map()
+  completedAt = Number.NEGATIVE_INFINITY
 
-const NEW_SEARCH: Search = { cursor: null, found: new Map(), previous: new Map(), completedAt: -Infinity }
-const searches = new WeakMap<BackendActor, Map<JobState, Search>>()
+  constructor(
+    readonly state: JobState,
+    private readonly backend: BackendActor,
+  ) {}
 
-const hasRecentResult = ({ completedAt }: Search, nowMs: number): boolean => Math.abs(nowMs - completedAt) < STUCK_MS
+  get isRunning(): boolean {
+    return this.#cursors.size > 0
+  }
 
-/** True if the last check left old jobs unread that no recent search has covered. */
-export const hasUnfinishedSearch = (backend: BackendActor, nowMs: number): boolean =>
-  [...(searches.get(backend)?.values() ?? [])].some((each) => each.cursor !== null && !hasRecentResult(each, nowMs))
+  get scopes(): readonly Scope[] {
+    return [...this.#cursors.keys()]
+  }
 
-/** Ends the searches of all other states, which would otherwise stay unfinished. */
-export function keepSearches(states: readonly JobState[], backend: BackendActor): void {
-  const byState = searches.get(backend)
-  for (const state of byState?.keys() ?? []) if (!states.includes(state)) byState?.delete(state)
-}
+  get ids(): Iterable<JobId> {
+    return new Map([...this.#previous, ...this.#found]).values()
+  }
 
-/** A job from an earlier check may have changed its state. */
-export async function readOldestByType(
-  state: JobState,
-  nowMs: number,
-  backend: BackendActor,
-  canWait = false,
-): Promise<StoredJob[]> {
-  const byState = searches.get(backend) ?? new Map<JobState, Search>()
-  searches.set(backend, byState)
-  const last = byState.get(state) ?? NEW_SEARCH
-  const mustFinish = canWait && !hasRecentResult(last, nowMs)
-  const search = mustFinish ? NEW_SEARCH : last
-  const found = new Map(search.found)
-  const listed = new Map<JobId, StoredJob>()
-  let { cursor } = search
-  for (let page = 0; mustFinish || page < PAGES_MAX; page += 1) {
-    const reply = await backend.ask('job.list', { ...PAGE, states: [state], cursor, exceptTypes: [...found.keys()] })
+  start(queues: readonly string[]): void {
+    // Merging the queues would scan each of them again for every page.
+    const scopes = this.backend.backend.limits.listsByQueue ? queues : [null]
+    this.#previous = new Map([...this.#previous, ...this.#found])
+    this.#found = new Map()
+    this.#cursors = new Map(scopes.map((scope) => [scope, null]))
+  }
+
+  /** Adds the oldest jobs of new types to `listed`. A page is `short` if it has run out of time. */
+  async readPage(queue: Scope, timeLimitMs: number, { nowMs, listed }: Check): Promise<'full' | 'short' | 'last'> {
+    const [cursors, found, cursor] = [this.#cursors, this.#found, this.#cursors.get(queue)]
+    if (cursor === undefined) return 'last'
+    const exceptTypes = [...found.keys()].filter((key) => queue === null || key.startsWith(`${queue}/`))
+    const limit = queue === null ? PAGE_JOBS : Math.min(PAGE_JOBS, JOBS_PER_TYPE * (exceptTypes.length + 1))
+    const page = { type: null, isOldestFirst: true, limit, timeLimitMs } as const
+    const reply = await this.backend.ask('job.list', { ...page, queue, states: [this.state], cursor, exceptTypes })
+    // The dashboard and `hf.findings()` can advance a search at the same time.
+    if (cursors !== this.#cursors || cursors.get(queue) !== cursor) return 'short'
     const old = reply.jobs.filter(({ createdAt }) => nowMs - createdAt >= STUCK_MS)
     for (const job of old) {
       if (found.has(typeKey(job))) continue
       found.set(typeKey(job), job.id)
       listed.set(job.id, job)
     }
-    cursor = old.length < reply.jobs.length ? null : reply.cursor
-    if (cursor === null || (reply.jobs.length < PAGE.limit && !mustFinish)) break
+    if (reply.cursor !== null && old.length === reply.jobs.length) {
+      cursors.set(queue, reply.cursor)
+      return old.length < limit ? 'short' : 'full'
+    }
+    cursors.delete(queue)
+    if (!this.isRunning) {
+      this.#previous = found
+      this.completedAt = nowMs
+    }
+    return 'last'
   }
-  const previous = cursor === null ? found : search.previous
-  byState.set(state, cursor === null ? { ...NEW_SEARCH, previous, completedAt: nowMs } : { ...search, cursor, found })
-  const earlierIds = [...new Map([...previous, ...found]).values()].filter((id) => !listed.has(id))
-  return [...(await readJobs(earlierIds, backend)), ...listed.values()]
+}
+
+const searches = new WeakMap<BackendActor, readonly Search[]>()
+
+/** True if the last check left old jobs unread that no recent search has covered. */
+export const hasUnfinishedSearch = (backend: BackendActor, nowMs: number): boolean =>
+  searches.get(backend)?.some((search) => search.isRunning && !isRecent(search, nowMs)) ?? false
+
+/** Returns the oldest jobs of the queues. A job from an earlier check may have changed its state. */
+export type OldestJobs = (queues: readonly string[]) => Promise<readonly StoredJob[]>
+
+export interface SearchRequest {
+  readonly backend: BackendActor
+  readonly nowMs: number
+  /** The states to search, each with the queues that may have an old job in it. */
+  readonly queuesByState: ReadonlyMap<JobState, readonly string[]>
+  /** Set if the backlog is huge. */
+  readonly budget: ScanBudget | null
+  /** True if the caller waits for the whole of an ordinary backlog, unless a recent search has covered it. */
+  readonly canWait: boolean
+}
+
+interface Check extends SearchRequest {
+  /** The jobs that this check has read, and need not read again. */
+  readonly listed: Map<JobId, StoredJob>
+}
+
+export async function searchOldestJobs(request: SearchRequest): Promise<OldestJobs> {
+  const { backend, queuesByState, budget } = request
+  // This ends the searches of all other states, which would otherwise stay unfinished.
+  const current = [...queuesByState.keys()].map(
+    (state) => searches.get(backend)?.find((search) => search.state === state) ?? new Search(state, backend),
+  )
+  searches.set(backend, current)
+  const listed = new Map<JobId, StoredJob>()
+  const check = { ...request, listed }
+  if (budget === null) await Promise.all(current.map((search) => searchOrdinary(search, check)))
+  else await searchHuge(current, budget, check)
+  const idsByQueue = groupBy([...new Set(current.flatMap(({ ids }) => [...ids]))], queueOf)
+  return async (queues) => {
+    const ids = queues.flatMap((queue) => idsByQueue.get(queue) ?? [])
+    const earlierIds = ids.filter((id) => !listed.has(id))
+    return [...(await readJobs(earlierIds, backend)), ...ids.flatMap((id) => listed.get(id) ?? [])]
+  }
+}
+
+async function searchOrdinary(search: Search, check: Check): Promise<void> {
+  const mustFinish = check.canWait && !isRecent(search, check.nowMs)
+  if (mustFinish || !search.isRunning) search.start(check.queuesByState.get(search.state) ?? [])
+  const searchIn = async (scope: Scope): Promise<void> => {
+    for (let pages = 0; mustFinish || pages < PAGES_MAX; pages += 1) {
+      const page = await search.readPage(scope, PAGE_MS.ordinary, check)
+      if (page === 'last' || (page === 'short' && !mustFinish)) return
+    }
+  }
+  for (const batch of batchesOf(search.scopes, CONCURRENT_QUEUES)) await Promise.all(batch.map(searchIn))
+}
+
+/** The states take turns, so that a long backlog in one of them hides no other. */
+async function searchHuge(all: readonly Search[], budget: ScanBudget, check: Check): Promise<void> {
+  for (const search of all) if (!search.isRunning) search.start(check.queuesByState.get(search.state) ?? [])
+  while (all.some(({ isRunning }) => isRunning) && !budget.isSpent)
+    for (const search of all) {
+      const [scope] = search.scopes
+      if (scope !== undefined)
+        await budget.step(() => search.readPage(scope, PAGE_MS.huge, check), ROUND_TRIPS_PER_PAGE)
+    }
 }
 
 /** Omits inputs, outputs, and the jobs that no longer exist. */

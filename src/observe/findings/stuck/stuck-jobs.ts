@@ -7,6 +7,7 @@ import type { QueueStats, StoredJob } from '../../../backends/protocol/index.ts'
 import { queueOf } from '../../../backends/shared/retention.ts'
 import { isTerminal, type JobId, type JobState } from '../../../core/job.ts'
 import { STUCK_MS, typeKey } from '../../../core/suspect-jobs.ts'
+import { groupBy } from '../../../core/values/chunks.ts'
 import { listNames } from '../../explain/wording.ts'
 import type { Finding } from '../finding.ts'
 import { findBlocked } from './blocked.ts'
@@ -17,7 +18,7 @@ import { findFailingSteps, readBackoffs } from './failing-steps.ts'
 import { findFutileRetries } from './futile-retries.ts'
 import { findHanging } from './hanging.ts'
 import { findLooping } from './looping.ts'
-import { keepSearches, readJobs, readOldestByType } from './oldest-jobs.ts'
+import { type OldestJobs, readJobs, type SearchRequest, searchOldestJobs } from './oldest-jobs.ts'
 import { findStarved } from './starved.ts'
 
 export const STUCK_KINDS: readonly Finding['kind'][] = [
@@ -57,28 +58,41 @@ export async function judgeJobs(jobs: readonly StoredJob[], evidence: Evidence):
   return [...found.values()]
 }
 
-/** Returns one finding per queue and kind. A job that a finding in `known` names is not reported again. */
-export async function readStuckJobs(
+/** Finds the jobs to judge: the oldest of each type, and those that workers suspect. */
+export async function searchCandidates(
   queues: readonly QueueStats[],
   evidence: Evidence,
-  known: readonly Finding[],
-  canWait = false,
-): Promise<readonly Finding[]> {
+  limits: Pick<SearchRequest, 'budget' | 'canWait'>,
+): Promise<OldestJobs> {
   const { backend, nowMs } = evidence
-  const mayHaveOldJob = (state: JobState): boolean =>
-    queues.some(
-      ({ counts, oldestReadyMs }) => counts[state] > 0 && (state !== 'queued' || (oldestReadyMs ?? 0) >= STUCK_MS),
+  const withOldJobs = (state: JobState): readonly string[] =>
+    queues.flatMap(({ queue, counts, oldestReadyMs }) =>
+      counts[state] > 0 && (state !== 'queued' || (oldestReadyMs ?? 0) >= STUCK_MS) ? queue : [],
     )
   // A worker that has crashed cannot report its running jobs.
   const states = LISTED_STATES.concat(evidence.workers.every(({ isAlive }) => isAlive) ? [] : ['running'])
-  const searched = states.filter(mayHaveOldJob)
-  keepSearches(searched, backend)
-  const lists = await Promise.all([
-    readJobs(suspectedIds(evidence), backend),
-    searched.includes('scheduled') ? readBackoffs(evidence) : [],
-    ...searched.map((state) => readOldestByType(state, nowMs, backend, canWait)),
+  const queuesByState = new Map(
+    states.map((state) => [state, withOldJobs(state)] as const).filter(([, names]) => names.length > 0),
+  )
+  const [oldestIn, backoffs] = await Promise.all([
+    searchOldestJobs({ backend, nowMs, queuesByState, ...limits }),
+    queuesByState.has('scheduled') ? readBackoffs(evidence) : [],
   ])
-  const jobs = new Map(lists.flat().map((job) => [job.id, job]))
+  const suspects = groupBy(suspectedIds(evidence), queueOf)
+  return async (names) => {
+    const ids = names.flatMap((queue) => suspects.get(queue) ?? [])
+    const [suspected, oldest] = await Promise.all([readJobs(ids, backend), oldestIn(names)])
+    return [...suspected, ...backoffs.filter(({ queue }) => names.includes(queue)), ...oldest]
+  }
+}
+
+/** Returns one finding per queue and kind. A job that a finding in `known` names is not reported again. */
+export async function findStuckJobs(
+  candidates: readonly StoredJob[],
+  evidence: Evidence,
+  known: readonly Finding[],
+): Promise<readonly Finding[]> {
+  const jobs = new Map(candidates.map((job) => [job.id, job]))
   for (const { jobId = '' } of known) jobs.delete(jobId)
   const oldestFirst = [...jobs.values()].sort((a, b) => a.createdAt - b.createdAt)
   return summarize(await judgeJobs(oldestFirst, evidence)).filter(

@@ -1,0 +1,55 @@
+/** Decides how much of a backlog one check reads. An ordinary backlog is read whole, and a huge one in steps. */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import type { QueueStats } from '../../backends/protocol/index.ts'
+import { isTerminal, JOB_STATES } from '../../core/job.ts'
+import { STUCK_MS } from '../../core/suspect-jobs.ts'
+import { ReadBudget } from '../read-budget.ts'
+
+/** A `brief` or `continued` scan stops at a bound, and the client's next check resumes it. A `complete` one pauses. */
+export type ScanMode = 'brief' | 'continued' | 'complete'
+
+const ORDINARY_JOBS = 50_000
+/** The counts of a check may have stopped at this number. */
+const EXACT_COUNT = 10_000
+/** No later check resumes a brief scan, so a larger share would not complete it either. */
+const ALLOWANCE_MS: Readonly<Record<ScanMode, number>> = { brief: 75, continued: 250, complete: 250 }
+/** The latency of a distant store costs no budget, but the caller waits for it. */
+const DURATION_MAX_MS = 5_000
+
+const UNFINISHED = JOB_STATES.filter((state) => !isTerminal(state))
+const unfinishedIn = (queues: readonly QueueStats[]): number =>
+  queues.flatMap(({ counts }) => UNFINISHED.map((state) => counts[state])).reduce((sum, count) => sum + count, 0)
+
+export async function isHugeBacklog(queues: readonly QueueStats[], backend: BackendActor): Promise<boolean> {
+  const total = unfinishedIn(queues)
+  const large = queues.filter((stats) => unfinishedIn([stats]) > EXACT_COUNT)
+  if (total > ORDINARY_JOBS || large.length === 0) return total > ORDINARY_JOBS
+  const recount = await backend.ask('queue.stats', { queues: large.map(({ queue }) => queue), atMost: ORDINARY_JOBS })
+  return total - unfinishedIn(large) + unfinishedIn(recount.queues) > ORDINARY_JOBS
+}
+
+/** The result of a scan that ended at `completedAt` stands in for the part that the next scan has not reached. */
+export const isRecent = ({ completedAt }: { readonly completedAt: number }, nowMs: number): boolean =>
+  Math.abs(nowMs - completedAt) < STUCK_MS
+
+/** The share of one scan in one check. */
+export class ScanBudget {
+  readonly #reads: ReadBudget
+  readonly #endsAt: number
+
+  constructor(
+    private readonly backend: BackendActor,
+    private readonly mode: ScanMode,
+  ) {
+    this.#reads = new ReadBudget(backend, ALLOWANCE_MS[mode])
+    this.#endsAt = backend.clock.monotonic() + DURATION_MAX_MS
+  }
+
+  get isSpent(): boolean {
+    return this.mode !== 'complete' && (this.#reads.waitMs > 0 || this.backend.clock.monotonic() >= this.#endsAt)
+  }
+
+  step<T>(read: () => Promise<T>, roundTrips: number): Promise<T> {
+    return this.mode === 'complete' ? this.#reads.pace(read, roundTrips) : this.#reads.spend(read, roundTrips)
+  }
+}

@@ -1,0 +1,181 @@
+/**
+ * Checks an old backlog in 200 queues in virtual time. The store takes time for the jobs that it scans, and the tests
+ * add up that time.
+ */
+import { type ConnectOptions, defineJob } from 'holdfast'
+import { describe, expect, it } from 'vitest'
+import { checkFindings, readAllWorkers } from '../../support/port.ts'
+import { heartbeatOf } from '../../support/protocol.ts'
+import { stage } from './stage.ts'
+
+const MINUTE = 60_000
+const QUEUES = Array.from({ length: 200 }, (_, index) => `tenant-${String(index).padStart(3, '0')}`)
+const LAST_QUEUE = 'tenant-199'
+/** The store scans this many jobs per millisecond. */
+const SCAN_RATE = 250
+const CALL_MS = 1
+
+/** Each queue stores one job, which stands for `jobsPerQueue`. The newest job of all waits for a cancelled parent. */
+async function stageBacklog(jobsPerQueue: number, latencyMs = 0) {
+  const staged = await stage()
+  const { hf, store, done, sleep, pass } = staged
+  await done(hf.enqueueMany(QUEUES.map((queue) => ({ job: defineJob('sync', { queue }), input: null }))))
+  const parent = await done(hf.enqueue('parent', null, { queue: LAST_QUEUE }))
+  await done(hf.enqueue('rare', null, { queue: LAST_QUEUE, after: [parent.id], onParentFailure: 'wait' }))
+  await done(hf.cancel(parent.id))
+  await pass(11 * MINUTE)
+  const usage = { totalMs: 0, longestMs: 0, usageQueues: [] as string[][] }
+  const work = (ms: number) => {
+    usage.totalMs += ms
+    usage.longestMs = Math.max(usage.longestMs, ms)
+    return sleep(ms + latencyMs)
+  }
+  const call = store.call.bind(store)
+  store.call = async (type, request) => {
+    if (request.usage?.length) usage.usageQueues.push(request.usage)
+    if (request.exceptTypes && request.states.includes('waiting')) {
+      const remaining = Number(request.cursor ?? jobsPerQueue * QUEUES.length)
+      const scanned = Math.min(remaining, request.timeLimitMs * SCAN_RATE)
+      await work(scanned / SCAN_RATE)
+      if (scanned < remaining) return { jobs: [], cursor: String(remaining - scanned) }
+      return call(type, { ...request, cursor: null })
+    }
+    await work(type === 'store.health' ? 0 : CALL_MS)
+    const reply = await call(type, request)
+    if (type !== 'queue.stats') return reply
+    const scale = (stats) => ({ ...stats, counts: { ...stats.counts, queued: stats.counts.queued * jobsPerQueue } })
+    return { ...reply, queues: reply.queues.map(scale) }
+  }
+  async function connect(options?: ConnectOptions) {
+    const { hf, process } = await staged.connect(options)
+    /** Returns the store's share of the time that `run` takes. */
+    async function shareOf(run: () => Promise<unknown>) {
+      const [startedAt, before] = [process.monotonic(), usage.totalMs]
+      await done(run())
+      return (usage.totalMs - before) / (process.monotonic() - startedAt)
+    }
+    /** Returns the checks of `doctor` that come from the findings. */
+    const doctor = async (isStrict: boolean) =>
+      (await checkFindings(hf, { workers: readAllWorkers(hf), queues: hf.queues() }, [], isStrict)).map(
+        ({ status, name }) => `${status} ${name}`,
+      )
+    return { hf, shareOf, doctor, check: () => done(hf.findings()) }
+  }
+  /** Announces an idle worker for all queues, which makes each backlog a stalled one. */
+  const announce = (status = {}) =>
+    call('worker.heartbeat', {
+      workers: [heartbeatOf('idle', { queues: QUEUES, types: ['sync'], ...status })],
+      stoppedWorkerIds: [],
+      forgetAfterMs: MINUTE,
+    })
+  // The reader is loaded on first use, which takes real time.
+  await (await stage()).hf.findings()
+  return { ...staged, ...(await connect()), connect, announce, usage }
+}
+
+const ofKind = (findings, kind: string) => findings.filter((each) => each.kind === kind)
+
+describe('an ordinary backlog', () => {
+  it.each([0, 50])('is checked whole in one call, %i ms from the store', async (latencyMs) => {
+    const { check, announce } = await stageBacklog(240, latencyMs)
+    await announce()
+    const findings = await check()
+    expect(findings.partial).toBe(false)
+    expect(ofKind(findings, 'parent_failed')).toHaveLength(1)
+    expect(ofKind(findings, 'jobs_stalled')).toHaveLength(QUEUES.length)
+  })
+
+  it('reads the usage of limited queues only, one queue per call', async () => {
+    const { hf, done, check, announce, usage } = await stageBacklog(240)
+    for (const queue of QUEUES.slice(0, 2)) await done(hf.setPolicy(queue, { rate: { limit: 1, per: '1h' } }))
+    await announce()
+    expect(ofKind(await check(), 'rate_backlog')).toHaveLength(2)
+    expect(new Set(usage.usageQueues.map(String))).toEqual(new Set(QUEUES.slice(0, 2)))
+  })
+})
+
+describe('a million jobs', () => {
+  it('make doctor stop with a note, after short calls that take under 0.4 s', async () => {
+    const { doctor, done, announce, usage } = await stageBacklog(5_000)
+    await announce()
+    expect(new Set(await done(doctor(false)))).toEqual(new Set(['note jobs_stalled', 'note backlog search']))
+    expect(usage.totalMs).toBeLessThan(400)
+    expect(usage.longestMs).toBeLessThanOrEqual(50)
+  })
+
+  it('do not hide a broken worker from doctor', async () => {
+    const { doctor, done, announce, store } = await stageBacklog(5_000)
+    await announce({ queues: QUEUES.slice(0, -1) })
+    const problems = [{ kind: 'load_failed', type: 'sync', text: 'failed to load' }]
+    const workers = [heartbeatOf('broken', { queues: [LAST_QUEUE], types: ['sync'], problems })]
+    await done(store.call('worker.heartbeat', { workers, stoppedWorkerIds: [], forgetAfterMs: MINUTE }))
+    expect(await done(doctor(false))).toContain('wrong jobs_stalled')
+  })
+
+  it('are searched to the end by doctor --strict, in about 5 % of the time', async () => {
+    const { doctor, shareOf } = await stageBacklog(5_000)
+    const checks = doctor(true)
+    expect(await shareOf(() => checks)).toBeLessThan(0.06)
+    expect(new Set(await checks)).toEqual(new Set(['note no_worker', 'note parent_failed']))
+  })
+
+  it('are searched over several calls of findings(), which are partial until the search ends', async () => {
+    const { check, pass } = await stageBacklog(5_000)
+    const seen: string[] = []
+    for (let call = 0; call < 20; call += 1) {
+      const findings = await check()
+      seen.push(`${findings.partial} ${ofKind(findings, 'parent_failed').length}`)
+      await pass(30_000)
+    }
+    expect(seen.filter((each, index) => each !== seen[index - 1])).toEqual(['true 0', 'false 1'])
+  })
+
+  it('keep the finding of a queue until the queue is checked again', async () => {
+    const { check, pass, announce } = await stageBacklog(5_000)
+    const counts: number[] = []
+    for (let call = 0; call < 10; call += 1) {
+      await announce()
+      counts.push(ofKind(await check(), 'jobs_stalled').length)
+      await pass(30_000)
+    }
+    expect(counts[0]).toBeLessThan(QUEUES.length)
+    expect(counts).toEqual(counts.toSorted((a, b) => a - b))
+    expect(counts.at(-1)).toBe(QUEUES.length)
+  })
+
+  it('take about 5 % of the time in a loop of concurrent findings() calls', async () => {
+    const { hf, shareOf } = await stageBacklog(5_000)
+    const loop = async (calls: number) => {
+      for (let call = 0; call < calls; call += 1) await Promise.all([hf.findings(), hf.findings()])
+    }
+    await shareOf(() => loop(10))
+    expect(await shareOf(() => loop(10))).toBeLessThan(0.06)
+  })
+
+  it('take under 5 % of the time for the gauge, which finds the rare job', async () => {
+    const { connect, sleep, done } = await stageBacklog(5_000)
+    const { hf, shareOf } = await connect({ findingsGauge: true })
+    expect(await shareOf(() => sleep(10 * MINUTE))).toBeLessThan(0.05)
+    expect(await done(hf.metrics())).toMatch(/^holdfast_findings\{.*parent_failed.* 1$/m)
+  })
+
+  it('take under 5 % of the time for an overview, which is pending until it has the rare job', async () => {
+    const { get, shareOf, sleep, done } = await stageBacklog(5_000)
+    await done(get('overview'))
+    expect((await done(get('overview'))).pendingChecks).toContain('waiting jobs')
+    const watch = async () => {
+      for (let poll = 0; poll < 30; poll += 1) await sleep(16_000).then(() => get('overview'))
+    }
+    expect(await shareOf(watch)).toBeLessThan(0.05)
+    const overview = await done(get('overview', { authorize: () => ({ queues: [LAST_QUEUE] }) }))
+    expect(overview).not.toHaveProperty('pendingChecks')
+    expect(ofKind(overview.verdicts, 'parent_failed')).toHaveLength(1)
+  })
+})
+
+it('returns a list that equals and serializes like a plain array', async () => {
+  const findings = await (await stage()).hf.findings()
+  expect(findings).toStrictEqual([])
+  expect(Object.keys(findings)).toEqual([])
+  expect(findings.partial).toBe(false)
+})
