@@ -22,7 +22,7 @@ export const CONDITIONAL = {
   'cluster|nodes': 'a Cluster',
   'cluster|shards': 'a Cluster',
   'cluster|slots': 'a Cluster',
-  hstrlen: 'faster archiving, faster claims above 128 KiB, `archiveLargeJobs=false`, and the memory of each queue',
+  hstrlen: 'faster archiving, faster claims of large jobs, `archiveLargeJobs=false`, and memory per queue',
   'memory|usage': 'the memory of each queue in `holdfast doctor` and the dashboard',
   persist: '`holdfast reencrypt`',
   select: 'a database other than 0',

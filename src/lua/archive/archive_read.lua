@@ -9,8 +9,8 @@
 --!   id
 --! returns:
 --!   read_count  how many of the ids were read or skipped
---!   jobs        per job: its id, its run record, 1 if its output may expire or else nil, and its values or their sizes.
---!               A plain job has only its id and its run record, and the client reads its values
+--!   jobs        per job: its id, its run record, 1 if its output may expire or else nil, and its values or their
+--!               sizes. A plain job has only its id and its run record, and the client reads its values
 --!   version     changes whenever a value of a finished job may have changed without its run record
 --! flags: no-writes
 
