@@ -8,6 +8,8 @@ const MINUTE_MS = 60_000
 export const FAILING = { withinMs: 10 * MINUTE_MS, attempts: 10, share: 0.5 } as const
 /** Four in five jobs must complete. */
 const COMPLETED_PER_LOST = 4
+/** Fewer dead letters within a short time can be chance. */
+const LOST_MIN = { sinceFirst: 3, lately: 10 } as const
 /** Failures are rising if the success rate of the attempts has fallen below this share of the hour's. */
 const RISING_BELOW = 2 / 3
 
@@ -37,8 +39,15 @@ const successRate = (sum: SeriesNumbers): number => completedIn(sum) / Math.max(
 const mostlyCompletes = (sum: SeriesNumbers, pending = 0): boolean =>
   completedIn(sum) >= COMPLETED_PER_LOST * (outcomeIn(sum, 'dlq') + pending)
 
-/** A few dead letters within a short time can be chance. */
-const losesMany = (sum: SeriesNumbers): boolean => outcomeIn(sum, 'dlq') >= FAILING.attempts && !mostlyCompletes(sum)
+/** True if over a fifth of the jobs were dead-lettered lately, which the earlier completions would hide. */
+function losesMany(recent: readonly SeriesBucket[]): boolean {
+  const first = recent.findIndex((minute) => outcomeIn(sumBuckets([minute]), 'dlq') > 0)
+  const loses = (minutes: readonly SeriesBucket[], atLeast: number): boolean =>
+    outcomeIn(sumBuckets(minutes), 'dlq') >= atLeast && !mostlyCompletes(sumBuckets(minutes))
+  return (
+    loses(recent.slice(first), LOST_MIN.sinceFirst) || [-2, -3].some((at) => loses(recent.slice(at), LOST_MIN.lately))
+  )
+}
 
 /**
  * True if four in five finished jobs completed, some did in the last two minutes, and the retries are not piling up.
@@ -51,7 +60,7 @@ export function isMild(minutes: readonly SeriesBucket[], pending: number, nowMs:
   const lastTwoMinutes = sumBuckets(minutes.filter(({ at }) => at + MINUTE_MS > nowMs - 2 * MINUTE_MS))
   if (completedIn(lastTwoMinutes) === 0 || !mostlyCompletes(recentTotals(minutes, nowMs))) return false
   const [latest, hour] = [sumBuckets(minutes.slice(-2)), sumBuckets(minutes)]
-  if ([latest, lastTwoMinutes].some(losesMany)) return false
+  if (losesMany(recentMinutes(minutes, nowMs))) return false
   // Failures that have only just begun have no usual rate yet.
   const isRising = minutes.length <= 2 || successRate(latest) < RISING_BELOW * successRate(hour)
   if (isRising) return mostlyCompletes(latest, pending)

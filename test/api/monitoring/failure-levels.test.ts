@@ -65,6 +65,12 @@ it('turns red within two minutes if an unreliable service stops', async () => {
   expect([seen[11], seen[13]]).toEqual(['warn', 'bad'])
 })
 
+it('turns red within a minute if an unreliable service starts to reject 30% of the jobs', async () => {
+  const run = (n, { attempt }) =>
+    from(12, n) && n % 10 < 3 ? Promise.reject(new PermanentError('no')) : attempt < 3 && fail()
+  expect((await levels(13, { retry: retry.fixed(9, '1s') }, run)).slice(11)).toEqual(['warn', 'bad'])
+})
+
 it.each([
   ['retries', retry.fixed(2, '1h'), fail, '--state retry_wait', '/jobs?state=retry_wait&queue=default'],
   ['dead letters', retry.none(), fail, 'holdfast dlq', '/dead?queue=default'],

@@ -1,5 +1,5 @@
 /** Stages jobs that hang, loop or starve in virtual time, beside healthy jobs that look like them. */
-import { defineJob, handle, RateLimited, retry, Snooze } from 'holdfast'
+import { defineJob, handle, handleBatch, RateLimited, retry, Snooze } from 'holdfast'
 import { expect, it } from 'vitest'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
@@ -91,6 +91,13 @@ it.each([
   await add(task, 50, options)
   await work([handle(task, forever)])
   expect((await findingsAfter(6)).map(({ kind }) => kind)).toEqual(expected)
+})
+
+it('reports a batch that hangs after five minutes if a backlog waits behind it', async () => {
+  const { add, work, findingsAfter } = await stage()
+  await add(task, 9)
+  await work([handleBatch(task, forever, { size: 3, concurrency: 1 })], 3)
+  expect(await findingsAfter(6)).toMatchObject([{ kind: 'jobs_hanging' }])
 })
 
 it('compares a rare job with the last completed jobs of its type', async () => {
