@@ -16,6 +16,8 @@ import { type JobRow, readJob, writeObject } from './row.ts'
 const FIRST_WINDOW = 5_000
 /** The window grows if it held fewer jobs than `min`, and shrinks if it held more than `max`. */
 const JOBS_PER_WINDOW = { min: 10_000, max: 40_000 } as const
+/** The widths of successive reads of the archive. Live jobs, other namespaces and retention leave gaps in it. */
+const POSITIONS_PER_JOB = [4, 64, Number.POSITIVE_INFINITY]
 /** Up to this many live jobs, the state indexes are faster than a table scan. */
 const CANDIDATES_MAX = 5_000
 
@@ -175,7 +177,10 @@ interface Bounds extends Range {
  */
 function* matchingRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
   const live = yield* liveRows(filter, bounds)
-  const archived = yield* archivedRows(filter, bounds)
+  // If live jobs fill the page, only the archived jobs before the last of them can be on it.
+  const last = live[bounds.limit - 1]
+  const floor = last === undefined ? bounds.floor : positionOf(filter.query, last)
+  const archived = yield* archivedRows(filter, { ...bounds, floor })
   return mergeRows(filter.query, [...live, ...archived], bounds)
 }
 
@@ -226,15 +231,34 @@ function* archivedRows({ query, finishedStates }: Filter, bounds: Bounds): Plan<
       'archive_list_queue',
       finishedStates.map((state) => ({ ...row, queue, state, hint: query.metadataHint ?? null })),
     )
-  if (finishedStates.length === TERMINAL_STATES.length)
-    return yield* readInOrder(query, 'archive_list', [{ ...row, state: null }])
+  if (finishedStates.length === TERMINAL_STATES.length) return yield* wholeArchiveRows(query, null, bounds)
   // Most archived jobs are completed, so a scan of all states finds them quickly. The other states have an index.
-  const rowsIn = (isCompleted: boolean): readonly Row[] =>
-    finishedStates.filter((state) => (state === 'completed') === isCompleted).map((state) => ({ ...row, state }))
+  const indexed = finishedStates.filter((state) => state !== 'completed').map((state) => ({ ...row, state }))
   return [
-    ...(yield* readInOrder(query, 'archive_list', rowsIn(true))),
-    ...(yield* readInOrder(query, 'archive_list_state', rowsIn(false))),
+    ...(finishedStates.includes('completed') ? yield* wholeArchiveRows(query, 'completed', bounds) : []),
+    ...(yield* readInOrder(query, 'archive_list_state', indexed)),
   ]
+}
+
+/**
+ * PostgreSQL reads up to `limit` archived jobs of every queue within the bounds. So wide bounds are first narrowed to
+ * the positions that follow the first match.
+ */
+function* wholeArchiveRows(query: ListQuery, state: JobState | null, bounds: Bounds): Plan<readonly JobRow[]> {
+  const readBetween = (range: Bounds): Plan<readonly JobRow[]> =>
+    readInOrder(query, 'archive_list', [{ ...range, ...toSequences(query, range), type: query.type, state }])
+  if (bounds.limit === 1 || bounds.before - bounds.floor <= FIRST_WINDOW) return yield* readBetween(bounds)
+  const rows = [...(yield* readBetween({ ...bounds, limit: 1 }))]
+  if (rows[0] === undefined) return rows
+  let before = positionOf(query, rows[0])
+  for (const positionsPerJob of POSITIONS_PER_JOB) {
+    const limit = bounds.limit - rows.length
+    if (limit === 0 || before <= bounds.floor) break
+    const floor = Math.max(bounds.floor, before - positionsPerJob * bounds.limit)
+    rows.push(...(yield* readBetween({ before, floor, limit })))
+    before = floor
+  }
+  return rows
 }
 
 /**

@@ -107,3 +107,22 @@ test('skips a gap in the sequence numbers in one step', () => {
   ])
   store.close()
 })
+
+test.each([{}, { states: ['completed', 'cancelled'] }, { type: 'send' }] as const)(
+  'lists the archive across gaps of any size, in both orders: %j',
+  (filter) => {
+    const store = openStore({}, new TickingClock())
+    const jobs = Array.from({ length: 60 }, (_, index) => job(String(index), { type: 'send' }))
+    const ids = jobs.map(({ id }) => id)
+    store.call('job.enqueue', { jobs })
+    store.call('job.cancel', { ids: ids.filter((_, index) => index % 9 < 5), force: false, retentionMs: null })
+    const { database } = store.connection
+    database.exec("UPDATE holdfast_archive SET state = 'completed' WHERE seq % 2 = 0")
+    for (const table of ['job', 'archive']) database.exec(`UPDATE holdfast_${table} SET seq = 100 + seq * seq * seq`)
+    const expected = 'states' in filter ? ids.filter((_, index) => index % 9 < 5) : ids
+    const idsOf = (order: Partial<ListQuery>) => pagesOf(store, { ...filter, ...order }).flatMap((page) => page.ids)
+    expect(idsOf({ isOldestFirst: true })).toEqual(expected)
+    expect(idsOf({ limit: 7 })).toEqual(expected.toReversed())
+    store.close()
+  },
+)
