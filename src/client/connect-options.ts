@@ -61,9 +61,9 @@ export interface ConnectOptions {
   /** Isolates the jobs of several applications that share one store. Default `default`. */
   readonly namespace?: string | Unset
   /**
-   * The application's logger: pino, winston, Nest's, `console`, or another `MessageLogger`. By default, Holdfast logs to
-   * standard error. The `HOLDFAST_LOG` environment variable sets the level (default `warn`), except for a pino logger,
-   * which keeps its own.
+   * The application's logger: pino, winston, Nest's, `console`, or another `MessageLogger`. By default, Holdfast logs
+   * to standard error. The `HOLDFAST_LOG` environment variable sets the level (default `warn`), except for a pino
+   * logger, which keeps its own. winston with the added levels `trace` and `fatal` also keeps its own.
    */
   readonly logger?: Logger | MessageLogger | Unset
   /**

@@ -89,8 +89,7 @@ export const WARNINGS = {
   },
   CALLS_REFUSED: {
     action: 'fixHandler',
-    meaning:
-      'A handler had [too many `ctx` calls pending](../guides/jobs.md#size-limits), and further calls were rejected',
+    meaning: 'A handler had [too many `ctx` calls pending](thresholds.md), and further calls were rejected',
     advice: 'Await the calls, in groups if there are many',
     repeat: oncePer('attempt'),
   },

@@ -21,7 +21,8 @@ import type { SubJobOptions, SubJobResult } from './sub-jobs.ts'
 /**
  * The logger of a handler. It has pino's logging methods, whichever logger the client has. By default, lines from
  * `info` up are stored with the job, and lines from `warn` up also reach the client's log. See the worker option
- * `keepLogs` and `hf.logs()`.
+ * `keepLogs` and `hf.logs()`. The client's logger receives the fields as plain data, so its serializers see no class
+ * instances.
  */
 export interface JobLogger {
   trace(fields: object | string, message?: string): void

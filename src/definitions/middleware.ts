@@ -9,18 +9,29 @@ import type { Method } from '../core/options/method.ts'
 import type { Unset } from '../core/options/unset.ts'
 import type { Warn } from '../core/telemetry.ts'
 
-/** Code that runs for every job, when it is enqueued and around each attempt. Both hooks are optional. */
+/**
+ * Code that runs for every job, when it is enqueued and around each attempt. Both hooks are optional. Hooks run in the
+ * order of `connect`, the worker and the handler module, except that a module's `enqueue` hooks run first.
+ *
+ * `next()` also rejects with `Snooze` and `RateLimited`, which do not fail the job. After an abort it rejects with
+ * TIMEOUT, DEADLINE_EXCEEDED, LEASE_LOST, JOB_CANCELLED or SHUTTING_DOWN, at the latest after `killGrace`. For a thread
+ * or process, it rejects with a copy of the error and three levels of causes, or with PANIC if that dies. It does not
+ * reject for `job.fail()` in a batch, where an error of the hook fails the unmarked jobs.
+ */
 export interface Middleware {
   /**
    * Called synchronously before a job is stored, in the async context of the caller. It can change `job.metadata`.
    * Assigning another field throws INVALID_ARGUMENT. If the hook throws, the enqueue fails with that error and nothing
-   * is stored.
+   * is stored. It also runs for a job that is then deduplicated, and can run again for a sub-job when its caller
+   * resumes.
    */
   enqueue?: Method<(job: EnqueuingJob) => void> | Unset
   /**
    * Wraps one attempt, and must call `next` once. `next()` resolves with the handler's output or rejects with its
    * error. If `run` throws, the attempt fails with that error. The return value is ignored, and an error that `run`
-   * catches still fails the attempt.
+   * catches still fails the attempt. Returning without calling `next` fails the attempt with INVALID_STATE. Hooks count
+   * towards the timeout, but a handler in a thread or process gets its full timeout. `run` is not called if the input
+   * is invalid.
    */
   run?: Method<(job: RunningJob, next: () => Promise<unknown>) => unknown> | Unset
 }

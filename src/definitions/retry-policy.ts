@@ -26,6 +26,7 @@ export interface RetryPolicyContext<Context = AppContext> extends LaneAlias {
 
 /**
  * A retry policy, or a function that chooses one at the job's first failure. The chosen policy is stored with the job.
+ * The function is not called for the death of a worker.
  */
 export type RetryOption =
   RetryPolicy | ((error: Failure, context: RetryPolicyContext) => RetryPolicy | Promise<RetryPolicy>)
@@ -61,7 +62,8 @@ export const retry = {
   none: (): RetryPolicy => createPolicy('none', 1, 0, 0, 0),
   /**
    * Runs the job again if its worker, thread or process dies, but dead-letters it after an error or a timeout.
-   * `attempts` defaults to 3, so the job survives two crashes.
+   * `attempts` defaults to 3, so the job survives two crashes. If a job inherits this policy and sets its own
+   * `maxAttempts`, its errors are retried without a delay. For a step or a stream consumer, it equals `retry.none()`.
    */
   onCrash: (attempts: number = DEFAULTS.maxCrashes): RetryPolicy => createPolicy('onCrash', attempts, 0, 0, 0),
 } as const

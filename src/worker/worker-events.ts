@@ -7,7 +7,10 @@ import type { JobState, Payload } from '../core/job.ts'
 import type { EventInput, JobEventFields } from '../core/telemetry.ts'
 import { Listeners } from './listeners.ts'
 
-/** Maps each worker event to the arguments of its listeners. */
+/**
+ * Maps each worker event to the arguments of its listeners. If a listener throws, Holdfast logs the error and
+ * continues.
+ */
 export interface WorkerEvents {
   /** The worker is about to call a job's handler. This also happens for each retry, and when a suspended job resumes. */
   active: [AttemptEventFields]

@@ -141,7 +141,8 @@ export interface RunLimits {
   readonly maxJobs?: number | Unset
   /**
    * Whenever no job is ready, the run waits if a retry, a delay, a sleep or a rate limit in its queues ends within this
-   * time. Default 0.
+   * time. Default 0. Each job of the run starts this time again, but the jobs of other services and repeated ticks of a
+   * schedule do not.
    */
   readonly waitForDue?: Duration | Unset
 }
@@ -364,7 +365,8 @@ export class Worker {
   /**
    * Stops this worker from claiming jobs, and releases its unstarted jobs and its topic partitions. Resolves when its
    * running jobs have finished, or when the worker is resumed or has stopped. If one of its own handlers awaits the
-   * call directly, it does not wait for any job. To pause a queue for all workers, use `hf.pause()`.
+   * call directly, it does not wait for any job. To pause a queue for all workers, use `hf.pause()`. A paused worker
+   * stays healthy, fires schedules and does maintenance. Stream consumers are not affected.
    */
   // A separate and last signature, so that the method compiles as an event listener, also through a generic wrapper.
   pause(): Promise<void>

@@ -13,16 +13,22 @@ app.post('/emails', express.json(), async (request, response) => {
 
 // A job id contains one slash, so it takes two segments of the path.
 app.get('/emails/:queue/:key', async (request, response) => {
-  const job = await hf.job(sendWelcome, `${request.params.queue}/${request.params.key}`)
+  const job = await hf.job(
+    sendWelcome,
+    `${request.params.queue}/${request.params.key}`,
+  )
   const detail = await job?.get()
-  if (detail) response.json({ state: detail.state, messageId: detail.output?.messageId })
+  if (detail)
+    response.json({ state: detail.state, messageId: detail.output?.messageId })
   else response.sendStatus(404)
 })
 
 const onError: ErrorRequestHandler = (error, _request, response, next) => {
   if (!isHoldfastError(error)) next(error)
-  else if (error.category === 'caller') response.status(400).json({ error: error.message })
-  else if (error.category === 'unavailable') response.status(503).json({ error: error.code })
+  else if (error.category === 'caller')
+    response.status(400).json({ error: error.message })
+  else if (error.category === 'unavailable')
+    response.status(503).json({ error: error.code })
   else next(error)
 }
 app.use(onError)

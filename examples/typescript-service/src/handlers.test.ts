@@ -9,7 +9,10 @@ test('sends a welcome email', async (t) => {
   t.after(() => hf.close())
   const sendMail = t.mock.fn<Services['sendMail']>(async () => 'message-1')
 
-  const job = await hf.enqueue(sendWelcome, { to: 'ada@example.org', name: 'Ada' })
+  const job = await hf.enqueue(sendWelcome, {
+    to: 'ada@example.org',
+    name: 'Ada',
+  })
   await hf.runUntilEmpty({ handlers, context: { sendMail } })
 
   assert.deepEqual(await job.result({ timeout: 0 }), { messageId: 'message-1' })

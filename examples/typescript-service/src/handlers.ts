@@ -2,7 +2,10 @@ import { handle, type JobContext } from 'holdfast'
 import { sendWelcome } from './jobs.js'
 
 export interface Services {
-  sendMail(mail: { to: string; text: string; idempotencyKey: string }, signal: AbortSignal): Promise<string>
+  sendMail(
+    mail: { to: string; text: string; idempotencyKey: string },
+    signal: AbortSignal,
+  ): Promise<string>
 }
 
 export const handlers = [

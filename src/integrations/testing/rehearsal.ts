@@ -33,12 +33,14 @@ export interface Invocation {
 export interface RehearseOptions<Context = AppContext> {
   /**
    * Stubbed results, keyed by step or transaction name. The function of a stubbed step is not called. If the stubbed
-   * value is an `Error`, the step throws it.
+   * value is an `Error`, the step throws it. `rehearse()` rejects a name that the handler never uses, as it does in
+   * `subJobs` and `signals`.
    */
   readonly results?: Readonly<Record<string, unknown>> | Unset
   /**
    * Stubs for `invoke`, `invokeMany` and `ask`, keyed by step name. Every call with inputs needs one. A sub-job fails,
-   * without retries, if its stub is an `Error`, returns one or throws.
+   * without retries, if its stub is an `Error`, returns one or throws. Inputs are validated, but the outputs of stubs
+   * are not. Stubs run one at a time and ignore `delay`.
    */
   readonly subJobs?: Readonly<Record<string, SubJobStub>> | Unset
   /**
@@ -52,13 +54,17 @@ export interface RehearseOptions<Context = AppContext> {
   readonly callbacks?: Readonly<Record<string, unknown>> | Unset
   /**
    * The steps of a real job, from which the handler continues: the result of `hf.steps(id)`, or the output of
-   * `holdfast steps ID --json` as text or parsed. `rehearse()` rejects with BAD_STEP if a step would run again or out of
-   * order. An entry in `results` replaces a stored value.
+   * `holdfast steps ID --json` as text or parsed, which has dates as strings. `rehearse()` rejects with BAD_STEP if a
+   * step would run again or out of order, so filter out steps that you removed on purpose. An entry in `results`
+   * replaces a stored value. The rehearsed job has its own id, and its open waits and the tries of a step start again.
    */
   readonly checkpoints?: readonly object[] | { readonly steps: readonly object[] } | string | Unset
   /**
    * Runs the job again with a simulated crash after each checkpoint. `rehearse()` rejects as soon as the handler
-   * behaves differently than it did without crashes.
+   * behaves differently than it did without crashes. It also rejects if a job without `workflow` catches the failure of
+   * a step that has no `retry`. Steps are called in both runs with the same `key`, and the handler gets the first run's
+   * results. If a result differs, the job is repeated up to 19 times to find out whether it is random. Lost state is
+   * detected only if it changes a deterministic result. Stub a step that depends on a module-level variable or a race.
    */
   readonly crash?: 'everywhere' | Unset
   /** Middleware, as in `connect`. Its `enqueue` hook also receives the rehearsed job, and `run` wraps every run. */

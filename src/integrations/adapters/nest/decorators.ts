@@ -93,6 +93,7 @@ const OPTIONS = new Set(['thread', ...HANDLER_OPTIONS])
 /**
  * Makes a provider method the handler of a job type. The method receives `(input, ctx)`, like a function that is passed
  * to `handle()`. A request-scoped provider is created for each run of the handler, and `REQUEST` is the job's `ctx`.
+ * Each job type can have one handler per queue, so list its class in the `providers` of only one module.
  */
 export function JobHandler<Input, Parsed, Output, Returned = Output, Signals extends SignalSchemas = SignalSchemas>(
   job: JobContract<Input, Parsed, Output, Returned, Signals>,

@@ -13,8 +13,9 @@ export const isHandlerThread = (): boolean => hasThreadContext
 
 /**
  * Creates the exports of the file that the `thread` option of a decorator names. Each thread or process creates its own
- * instances of the providers of `module`, which is a Nest module. Export `setup` and `teardown` by name, and `handler` as
- * the default. `teardown` calls the shutdown hooks of the providers before the thread or process exits.
+ * instances of the providers of `module`, which is a Nest module. Export `setup` and `teardown` by name, and `handler`
+ * as the default. `teardown` calls the shutdown hooks of the providers before the thread or process exits. Those hooks
+ * have 5 s in total.
  */
 export function threadModule(module: object): {
   readonly setup: () => Promise<object>
