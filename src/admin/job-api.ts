@@ -11,6 +11,8 @@ import type { Cause } from './causes.ts'
 
 export interface ApiResponse {
   readonly nowMs: number
+  /** For a request with the header `x-holdfast-poll`: the least time before the next poll. Absent if there is none. */
+  readonly pauseMs?: number
 }
 
 /** The response of `POST jobs`. If `deduplicated` is true, `id` is the ID of an existing job. */

@@ -1,10 +1,13 @@
 /**
  * A cached store query that all viewers share. It refreshes on demand, so a process without viewers sends no queries.
- * The refresh interval is at least 20 times the query's duration, which limits the load on a slow store to 5 %. While
- * the store is unavailable, the last value is served with its timestamp.
+ * The refresh interval is at least 20 times the query's duration, which limits the load on a slow store to 5 %. A
+ * budget applies that limit to the sum of several queries. While the store is unavailable, the last value is served with
+ * its timestamp.
  */
 
 import { BUDGET_FACTOR } from '../observe/read-budget.ts'
+import type { DataSource } from './data-source.ts'
+import { type PageBudget, pageBudgetOf } from './page-budget.ts'
 
 /** If a refresh takes longer than this, callers get the previous value. */
 const REFRESH_WAIT_MS = 300
@@ -17,8 +20,16 @@ export interface Cached<T> {
   readonly at: number
 }
 
+type Load<T> = (previous: T | null) => Promise<T>
+type Interval<T> = number | ((value: T) => number)
+
+/** Creates a query that shares the budget of the client's pages. */
+export const pageQuery = <T>(source: DataSource, load: Load<T>, everyMs: Interval<T>): SharedQuery<T> =>
+  new SharedQuery(load, everyMs, () => source.now(), pageBudgetOf(source))
+
 export class SharedQuery<T> {
-  readonly #load: (previous: T | null) => Promise<T>
+  readonly #load: Load<T>
+  readonly #budget: PageBudget | undefined
   readonly #everyMs: (value: T) => number
   readonly #now: () => number
   #cached: Cached<T> | null = null
@@ -30,8 +41,9 @@ export class SharedQuery<T> {
   /** True from an invalidation until a later refresh has succeeded. */
   isOutdated = false
 
-  constructor(load: (previous: T | null) => Promise<T>, everyMs: number | ((value: T) => number), now: () => number) {
-    this.#load = load
+  constructor(load: Load<T>, everyMs: Interval<T>, now: () => number, budget?: PageBudget) {
+    this.#load = budget === undefined ? load : (previous) => budget.spend(() => load(previous))
+    this.#budget = budget
     this.#everyMs = typeof everyMs === 'number' ? () => everyMs : everyMs
     this.#now = now
   }
@@ -86,7 +98,9 @@ export class SharedQuery<T> {
     this.#startedAt = startedAt
     this.#isStale = false
     const finish = (everyMs: number): void => {
-      this.#nextRefreshAt = startedAt + Math.max(everyMs, BUDGET_FACTOR * (this.#now() - startedAt))
+      const durationMs = this.#now() - startedAt
+      const pauseMs = this.#budget?.pauseAfter(durationMs) ?? 0
+      this.#nextRefreshAt = startedAt + Math.max(everyMs, BUDGET_FACTOR * durationMs, pauseMs)
       this.#refresh = null
     }
     this.#refresh = this.#load(this.#cached?.value ?? null).then(

@@ -1,7 +1,7 @@
 /**
  * Caches job counts for callers that poll, such as the dashboard and metrics. If a full count is slow, each poll counts
  * only the first 1,000 jobs per queue and state, and takes larger counts from the last full count. The full count is
- * refreshed in the background, using at most 5 % of the time.
+ * refreshed in the background, by default using at most 5 % of the time.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
 import type { QueueStats } from '../backends/protocol/index.ts'
@@ -9,14 +9,13 @@ import { dueCount } from '../backends/shared/due-counts.ts'
 import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 import { replayedField } from '../core/replayed.ts'
+import { BUDGET_FACTOR } from '../observe/read-budget.ts'
 
 const QUICK_LIMIT = 1_000
 /** The count that a store reports when it stopped at `QUICK_LIMIT`. */
 const CAPPED = QUICK_LIMIT + 1
 /** A full count is reused only if it reaches both limits. With high network latency, even small counts are slow. */
 const SLOW = { ms: 20, jobs: 20_000 } as const
-/** A full count is refreshed when its age is this many times its duration. */
-const REFRESH_FACTOR = 20
 const MAX_AGE_MS = 45_000
 /** A caller that sets a higher limit wants current counts, so the cache is bypassed. */
 const POLLED_MAX = 1_000_000
@@ -24,16 +23,20 @@ const POLLED_MAX = 1_000_000
 type Queues = readonly QueueStats[]
 type Count = (atMost: number) => Promise<Queues>
 
-/** Returns a function that counts the jobs of all queues. The store may stop each count at `atMost + 1`. */
+/**
+ * Returns a function that counts the jobs of all queues. The store may stop each count at `atMost + 1`. A full count is
+ * refreshed when its age is `refreshFactor` times its duration.
+ */
 export function polledCounts(
   backend: Pick<BackendActor, 'ask'>,
   clock: Pick<Clock, 'monotonic'>,
+  refreshFactor = BUDGET_FACTOR,
 ): (options: { readonly atMost: number }) => Promise<Queues> {
   const count: Count = async (atMost) => (await backend.ask('queue.stats', { queues: null, atMost })).queues
   const caches = new Map<number, CachedCount>()
   return ({ atMost }) => {
     if (atMost <= QUICK_LIMIT || atMost > POLLED_MAX) return count(atMost)
-    const cache = caches.get(atMost) ?? new CachedCount(count, atMost, clock)
+    const cache = caches.get(atMost) ?? new CachedCount(count, atMost, clock, refreshFactor)
     caches.set(atMost, cache)
     return cache.read()
   }
@@ -52,6 +55,7 @@ class CachedCount {
     private readonly count: Count,
     private readonly atMost: number,
     private readonly clock: Pick<Clock, 'monotonic'>,
+    private readonly refreshFactor: number,
   ) {}
 
   async read(): Promise<Queues> {
@@ -68,7 +72,7 @@ class CachedCount {
       return quickCounts
     const queues = fillCappedCounts(quickCounts, cached.queues)
     if (queues === null) return this.#countFully()
-    if (ageMs >= REFRESH_FACTOR * cached.tookMs && !this.#isRefreshing) void this.#refresh()
+    if (ageMs >= this.refreshFactor * cached.tookMs && !this.#isRefreshing) void this.#refresh()
     return queues
   }
 

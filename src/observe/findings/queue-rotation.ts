@@ -66,4 +66,4 @@ export function rotationOf(backend: BackendActor): QueueRotation {
 
 /** True if the last check left jobs or queues unread that no recent scan has covered. */
 export const hasUnfinishedScan = (backend: BackendActor, nowMs: number): boolean =>
-  hasUnfinishedSearch(backend, nowMs) || rotationOf(backend).isUnfinished(nowMs)
+  hasUnfinishedSearch(backend, nowMs) || (rotations.get(backend)?.isUnfinished(nowMs) ?? false)

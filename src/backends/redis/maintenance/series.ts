@@ -25,6 +25,8 @@ export async function addSeries(
 
 /** The number of hashes that one call reads. Each has up to 1,000 fields. */
 const BUCKETS_PER_CALL = 20
+/** Redis runs the calls in flight back to back, so together they read about this many fields. */
+const FIELDS_IN_FLIGHT = 4_000
 
 export async function readSeries(
   session: RedisSession,
@@ -38,14 +40,21 @@ export async function readSeries(
     { length: Math.max(0, Math.floor((nowMs - firstBucketAt) / everyMs) + 1) },
     (_, index) => firstBucketAt + index * everyMs,
   )
-  const calls = chunksOf(bucketTimes, BUCKETS_PER_CALL).map(async (chunk) => {
+  // The first call tells how many fields a bucket can have.
+  let bucketsInFlight = BUCKETS_PER_CALL
+  const readChunk = async (chunk: readonly number[]): Promise<readonly SeriesBucket[]> => {
     const keys = [seriesNamesKey(namespace), ...chunk.map((at) => seriesKey(namespace, everyMs, at))]
     const [names, ...sums] = listOf(await servers.run(scripts.series_read, keys, [firstBucketAt]))
     const queuesAndTypes = listOf(names).map((name) => textOf(name).split('\n'))
+    bucketsInFlight = Math.ceil(FIELDS_IN_FLIGHT / Math.max(1, queuesAndTypes.length))
     return chunk.map((at, index): SeriesBucket => ({ at, points: decodePoints(queuesAndTypes, sums[index]) }))
-  })
-  const buckets = (await Promise.all(calls)).flat().filter(({ points }) => points.length > 0)
-  return { buckets, nowMs }
+  }
+  const buckets: SeriesBucket[] = []
+  while (bucketTimes.length > 0) {
+    const times = bucketTimes.splice(0, bucketsInFlight)
+    buckets.push(...(await Promise.all(chunksOf(times, BUCKETS_PER_CALL).map(readChunk))).flat())
+  }
+  return { buckets: buckets.filter(({ points }) => points.length > 0), nowMs }
 }
 
 function decodePoints(names: readonly (readonly string[])[], sums: RedisReply | undefined): readonly SeriesPoint[] {
