@@ -11,7 +11,8 @@ import { hasUnfinishedSearch } from './stuck/oldest-jobs.ts'
 /** The typical number of requests in a row for a queue that needs any. */
 const ROUND_TRIPS = 8
 
-type Check = (queues: readonly QueueStats[]) => Promise<readonly Finding[]>
+/** `previous` has the findings that must remain if a part of the check fails. */
+type Check = (queues: readonly QueueStats[], previous: readonly Finding[]) => Promise<readonly Finding[]>
 
 class QueueRotation {
   #findings: readonly Finding[] = []
@@ -28,7 +29,7 @@ class QueueRotation {
   }
 
   async checkAll(queues: readonly QueueStats[], check: Check): Promise<readonly Finding[]> {
-    const findings = await check(queues)
+    const findings = await check(queues, [])
     this.#findings = findings
     this.#pending = []
     this.#last = null
@@ -47,7 +48,8 @@ class QueueRotation {
       // A queue whose check fails leaves the pass, so that it cannot block the others.
       const stats = byName.get(this.#pending.shift() ?? '')
       if (stats === undefined) continue
-      const found = await budget.step(() => check([stats]), ROUND_TRIPS)
+      const previous = this.#findings.filter(({ queue }) => queue === stats.queue)
+      const found = await budget.step(() => check([stats], previous), ROUND_TRIPS)
       this.#findings = [...this.#findings.filter(({ queue }) => queue !== stats.queue), ...found]
     }
     if (this.#pending.length === 0 && this.#hasAllJobs) this.#last = { completedAt: nowMs }

@@ -22,7 +22,7 @@ import { GRACE_MS, hasOldJob, LOADING_ADVICE, LONG_WAIT_MS, unexplainedWait, wor
 import { isHugeBacklog, ScanBudget, type ScanMode } from './scan-budget.ts'
 import { typesFinishedSince } from './series-totals.ts'
 import { Evidence } from './stuck/evidence.ts'
-import { findStuckJobs, hasUnfinishedJobs, searchCandidates } from './stuck/stuck-jobs.ts'
+import { findStuckJobs, hasUnfinishedJobs, STUCK_KINDS, searchCandidates } from './stuck/stuck-jobs.ts'
 import { adviceForProblem, levelOfProblem } from './worker-problems.ts'
 
 const CONCURRENT_READS = 10
@@ -64,20 +64,20 @@ export async function readStalledJobs(reader: ExplainReader, workload: Workload)
   const evidence = new Evidence(reader, nowMs, workers, minutes, workload.queues)
   const budget = isHuge ? new ScanBudget(backend, scanMode) : null
   const failures: unknown[] = []
-  const orNone = (error: unknown): readonly never[] => {
-    failures.push(error)
-    return []
-  }
   const candidatesIn = await searchCandidates(workload.queues, evidence, { budget, canWait }).catch(
     (error: unknown) => () => Promise.reject(error),
   )
-  const check = async (queues: readonly QueueStats[]): Promise<readonly Finding[]> => {
+  const check = async (queues: readonly QueueStats[], previous: readonly Finding[]): Promise<readonly Finding[]> => {
     const known = [
       ...(await examineAll({ ...workload, queues }, evidence)),
       ...(await readLongWaits(queues, minutes, evidence)),
     ]
-    const stuck = candidatesIn(queues.map(({ queue }) => queue)).then((jobs) => findStuckJobs(jobs, evidence, known))
-    return [...known, ...(await stuck.catch(orNone))]
+    try {
+      return [...known, ...(await findStuckJobs(await candidatesIn(queues.map(({ queue }) => queue)), evidence, known))]
+    } catch (error) {
+      failures.push(error)
+      return [...known, ...previous.filter(({ kind }) => STUCK_KINDS.includes(kind))]
+    }
   }
   const findings = await (isHuge
     ? rotationOf(backend).checkSome(byUrgency(workload), check, new ScanBudget(backend, scanMode), nowMs)

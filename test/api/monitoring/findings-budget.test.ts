@@ -47,7 +47,7 @@ async function stageBacklog(jobsPerQueue: number, latencyMs = 0) {
     return { ...reply, queues: reply.queues.map(scale) }
   }
   async function connect(options?: ConnectOptions) {
-    const { hf, process } = await staged.connect(options)
+    const { hf, link, process } = await staged.connect(options)
     /** Returns the store's share of the time that `run` takes. */
     async function shareOf(run: () => Promise<unknown>) {
       const [startedAt, before] = [process.monotonic(), usage.totalMs]
@@ -59,7 +59,7 @@ async function stageBacklog(jobsPerQueue: number, latencyMs = 0) {
       (await checkFindings(hf, { workers: readAllWorkers(hf), queues: hf.queues() }, [], isStrict)).map(
         ({ status, name }) => `${status} ${name}`,
       )
-    return { hf, shareOf, doctor, check: () => done(hf.findings()) }
+    return { hf, link, shareOf, doctor, check: () => done(hf.findings()) }
   }
   /** Announces an idle worker for all queues, which makes each backlog a stalled one. */
   const announce = (status = {}) =>
@@ -94,7 +94,7 @@ describe('an ordinary backlog', () => {
   })
 })
 
-describe('a million jobs', () => {
+describe('many old jobs', () => {
   it('make doctor stop with a note, after short calls that take under 0.4 s', async () => {
     const { doctor, done, announce, usage } = await stageBacklog(5_000)
     await announce()
@@ -141,6 +141,17 @@ describe('a million jobs', () => {
     expect(counts[0]).toBeLessThan(QUEUES.length)
     expect(counts).toEqual(counts.toSorted((a, b) => a - b))
     expect(counts.at(-1)).toBe(QUEUES.length)
+  })
+
+  it('keep a finding whose check has failed', async () => {
+    const { check, sleep, link } = await stageBacklog(300)
+    await check()
+    expect(ofKind(await check(), 'parent_failed')).toHaveLength(1)
+    link.before = (type) => type === 'job.replays' && Promise.reject(new Error('timed out'))
+    expect((await check()).partial).toBe(true)
+    // The next check ends after the first queue.
+    link.before = (type) => type === 'job.get' && sleep(6_000)
+    expect(ofKind(await check(), 'parent_failed')).toHaveLength(1)
   })
 
   it('take about 5 % of the time in a loop of concurrent findings() calls', async () => {
