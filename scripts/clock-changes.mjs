@@ -1,4 +1,4 @@
-// The behaviour of cron expressions at daylight saving changes. These rows generate the table in docs/guides/schedules.md, and
+// The behaviour of cron expressions at daylight saving changes. These rows generate the table in docs/reference/cron.md, and
 // test/unit/rules/schedules/schedule-tick.test.ts verifies each one.
 
 /** `ticks` lists every tick after `after`, up to `until`. */

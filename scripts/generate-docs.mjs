@@ -1,5 +1,5 @@
 // Generates documentation from the code: the API, error, warning and lifecycle references, and marked sections of
-// operations/redis.md, reference/metrics.md and guides/schedules.md. Run the build first. With `--check`, it writes
+// operations/redis.md, reference/metrics.md and reference/cron.md. Run the build first. With `--check`, it writes
 // nothing and fails if a page is out of date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -238,8 +238,8 @@ export const PAGES = {
   ...(await apiPages()),
   'operations/redis.md': redis,
   'reference/metrics.md': withSection(readFileSync(`${docs}reference/metrics.md`, 'utf8'), 'series', series()),
-  'guides/schedules.md': withSection(
-    readFileSync(`${docs}guides/schedules.md`, 'utf8'),
+  'reference/cron.md': withSection(
+    readFileSync(`${docs}reference/cron.md`, 'utf8'),
     'clock-changes',
     clockChangesTable(),
   ),

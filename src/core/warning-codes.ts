@@ -145,7 +145,7 @@ export const WARNINGS = {
   DEBOUNCE_RESENT: {
     action: 'checkWork',
     meaning: 'A debounced enqueue was resent, so in rare cases an older input runs last',
-    advice: 'See [unique jobs](../guides/duplicates-and-order.md)',
+    advice: 'If the last input matters, [enqueue it again](../guides/duplicates-and-order.md#debounce)',
     repeat: RATE_LIMITED,
   },
   DEDUPLICATED_AGAINST_SELF: {
@@ -642,7 +642,7 @@ export const WARNINGS = {
   SCHEDULE_CRON_AMBIGUOUS: {
     action: 'configure',
     meaning: 'Other schedulers read this cron expression differently',
-    advice: 'Use an [unambiguous expression](../guides/schedules.md#cron-expressions)',
+    advice: 'Use an [unambiguous expression](cron.md#rejected-expressions)',
     repeat: EVERY_TIME,
   },
   SCHEDULE_HELD: {

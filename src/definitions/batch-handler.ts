@@ -50,7 +50,7 @@ export interface BatchContext<Context = AppContext>
   readonly signal: AbortSignal
   /** Writes to the worker's log only. Use `job.log` to store a line with a job. */
   readonly log: JobLogger
-  /** Sets the progress of every job in the batch. */
+  /** Sets the progress of every job in the batch. It also restarts their `progressTimeout`. */
   progress(value: unknown): Promise<void>
   /** Returns a private temporary folder for this call of the handler. It is removed when the call ends. */
   tempDir(): Promise<string>
@@ -64,7 +64,8 @@ export type BatchFunction<Input = unknown, Output = unknown, Context = AppContex
 
 /**
  * Creates a handler that runs on the main thread and receives many jobs in one call. Each call uses one worker slot.
- * Throws INVALID_ARGUMENT or INVALID_DURATION if an option is invalid.
+ * Throws INVALID_ARGUMENT or INVALID_DURATION if an option is invalid. All jobs of a call have the same type, queue,
+ * timeout and attempt number. An input or output that does not match its schema fails only its own job.
  *
  * The handler can mark each job with `job.complete()` or `job.fail()`. If the handler returns, Holdfast completes every
  * unmarked job without an output, and ignores the return value. If the handler throws, the unmarked jobs fail and are

@@ -10,7 +10,8 @@ export interface BatchOptions {
   readonly size: number
   /**
    * How long the oldest job waits for a batch to fill, counted from when that job became ready. With the default of 0,
-   * the worker does not wait and runs the jobs that are ready. Maximum 1 hour.
+   * the worker does not wait and runs the jobs that are ready. Maximum 1 hour. A job with a `deadline` waits at most
+   * half of its remaining time, and `runUntilEmpty()` does not wait.
    */
   readonly maxWait?: Duration | Unset
   /**

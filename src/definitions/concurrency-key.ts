@@ -9,7 +9,7 @@ import { parseKey } from './queue-policy.ts'
 export interface ConcurrencyKeyContract<Input> {
   /**
    * Returns the concurrency key for an input, such as its tenant id, or null for no key. It is called at enqueue,
-   * before the input is validated.
+   * before the input is validated. Any other result, including undefined, rejects the enqueue.
    */
   readonly concurrencyKey?: ((input: Input) => string | null) | Unset
 }

@@ -17,12 +17,14 @@ export interface UniqueOptions<Key = DeduplicationKey> {
   readonly key: Key
   /**
    * Drops duplicates for this long after a job was created, whether or not that job has finished. Use it to throttle a
-   * key. Default: duplicates are dropped until the job has finished.
+   * key. Default: duplicates are dropped until the job has finished. Retain jobs for at least this period: if the job
+   * was deleted, the `result()` of a duplicate rejects with RESULT_NOT_KEPT, and a graph with that parent with
+   * JOB_NOT_FOUND.
    */
   readonly for?: Duration | Unset
 }
 
-/** The option `debounce`. */
+/** The option `debounce`. It cannot be combined with `delay`, `runAt`, `topic`, `after` or `sequence`. */
 export interface DebounceOptions<Key = DeduplicationKey> {
   /** Jobs are duplicates if they have the same key, the same type and the same queue. At most 512 characters. */
   readonly key: Key

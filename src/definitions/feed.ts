@@ -12,7 +12,9 @@ import { type Duration, parseDuration } from '../core/time/duration.ts'
 export interface FeedOptions {
   /**
    * `'ends'` records an event when a job finishes. `'all'` records every state change. If omitted, the setting saved in
-   * the store applies (`'ends'` for a new feed).
+   * the store applies (`'ends'` for a new feed). On SQLite and PostgreSQL, `'all'` installs triggers. On PostgreSQL,
+   * changing it waits for open transactions that have accessed jobs. On Redis, it adds a round trip to a single
+   * enqueue.
    */
   readonly changes?: 'all' | 'ends' | Unset
   /** How long events are retained. If omitted, the setting saved in the store applies (1 day for a new feed). */

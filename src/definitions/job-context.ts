@@ -119,8 +119,9 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   /**
    * Waits until a named limit allows `cost` more units, and counts them. Call it just before the request that it pays
    * for, inside the same step. A long wait frees the worker slot and uses no attempt. The handler then runs again from
-   * the top, and skips its finished steps. A batch handler always keeps its slot. A cost that can never fit rejects with
-   * INVALID_ARGUMENT, which dead-letters the job.
+   * the top, and skips its finished steps. A batch handler always keeps its slot. A cost that can never fit rejects
+   * with INVALID_ARGUMENT, which dead-letters the job. A wait of up to one second keeps its slot, unless half of the
+   * slots already wait. `ctx.transaction` cannot contain a take.
    */
   take(limit: LimitDefinition, options?: TakeOptions): Promise<LimitGrant>
   /** Takes from up to 8 limits for one call. Resolves with a grant for each, once all have room at the same time. */

@@ -77,7 +77,10 @@ export interface ListOptions {
   readonly key?: DeduplicationKey | Unset
   /** Only jobs with this sequence key. */
   readonly sequence?: DeduplicationKey | Unset
-  /** Only jobs in this topic partition, counted from 0. Pass the name of the topic as `queue`. */
+  /**
+   * Only jobs in this topic partition, counted from 0. Pass the name of the topic as `queue`. It scans the jobs, so
+   * consider `within`.
+   */
   readonly partition?: number | Unset
   /** Only jobs whose current or last attempt ran on the worker with this id. */
   readonly worker?: string | Unset

@@ -13,7 +13,11 @@ import {
 import type { Unset } from '../core/options/unset.ts'
 import { parseCount, parseKey, parseStartRate, type StartRate } from './queue-policy.ts'
 
-/** The settings of one key to change. Null removes a setting, and an omitted setting is unchanged. */
+/**
+ * The settings of one key to change. Null removes a setting, and an omitted setting is unchanged. An override can be
+ * higher or lower than the limit of the queue, and also applies if the queue has none. It is stored until you remove
+ * it.
+ */
 export interface KeyPolicyOptions {
   /** Maximum number of running jobs with this key, 1 to 1,000,000. It replaces the queue's `maxPerKey`. */
   readonly maxInFlight?: number | null | Unset

@@ -40,7 +40,10 @@ export interface StartRate extends EnqueueRate {
   readonly burst?: number | Unset
 }
 
-/** The limits to change. Null removes a limit, and an omitted limit is unchanged. */
+/**
+ * The limits to change. Null removes a limit, and an omitted limit is unchanged. Lowering a limit does not stop running
+ * jobs.
+ */
 export interface QueuePolicyOptions {
   /** Global concurrency limit: the maximum number of running jobs in the queue across all workers, 1 to 1,000,000. */
   readonly maxInFlight?: number | null | Unset
@@ -58,7 +61,7 @@ export interface QueuePolicyOptions {
   readonly fair?: boolean | null | Unset
   /**
    * Rate limit for enqueueing. Jobs over the limit are rejected with ENQUEUE_RATE_EXCEEDED. Jobs from `enqueueTx` are
-   * neither counted nor rejected.
+   * neither counted nor rejected. Deduplicated enqueues are not counted.
    */
   readonly enqueueRate?: EnqueueRate | null | Unset
   /**
@@ -70,7 +73,7 @@ export interface QueuePolicyOptions {
 
 /**
  * Options of `pause()`. Holdfast shows `reason` and `by` with the paused queue or key, and in the result of
- * `explain()`.
+ * `explain()`. Pausing again replaces the end time and the reason.
  */
 export interface PauseOptions {
   /** Pauses only the jobs with this `concurrencyKey`. Omit it to pause the whole queue. Undefined is rejected. */

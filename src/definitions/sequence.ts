@@ -8,12 +8,14 @@ import { callKeyFunction, type DeduplicationKey, parseDeduplicationKey } from '.
 export interface SequenceContract<Input> {
   /**
    * Returns the sequence key for an input, such as its account id, or null for no sequence. Jobs with the same queue
-   * and key run one at a time, in enqueue order. It is called at enqueue, before the input is validated.
+   * and key run one at a time, in enqueue order. It is called at enqueue, before the input is validated. It cannot be
+   * combined with `topic`, `debounce`, `after` or the `concurrency` option of `invokeMany`.
    */
   readonly sequence?: ((input: Input) => DeduplicationKey | null) | Unset
   /**
-   * Keeps the key blocked while its head is a dead letter. A replay takes the head's place, and removing the dead letter
-   * releases the key. Default false.
+   * Keeps the key blocked while its head is a dead letter. A replay takes the head's place, and removing the dead
+   * letter releases the key. Default false. Such a dead letter has no maximum age. A replay into another queue leaves
+   * the key blocked.
    */
   readonly holdSequence?: boolean | Unset
 }

@@ -29,6 +29,7 @@ export interface StreamOptions {
   /**
    * Event retention, such as `30d` or `{ age: '30d', events: 1_000_000 }`. The count is per partition. An event is not
    * deleted until all groups have acknowledged it. Default: the stored setting, or `forever` for a new stream.
+   * Publishers and consumers apply it once a minute.
    */
   readonly keep?:
     | Duration
@@ -50,7 +51,10 @@ export type EventsOf<Schemas extends EventSchemas> = {
 
 /** Options of `publish()`. */
 export interface PublishOptions {
-  /** Ordering key. Events with the same key go to the same partition and keep their order. */
+  /**
+   * Ordering key. Events with the same key go to the same partition and keep their order. Events without a key are
+   * distributed round-robin.
+   */
   readonly key?: TopicKey | null | Unset
 }
 

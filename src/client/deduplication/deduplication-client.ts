@@ -55,7 +55,8 @@ export interface FindByKeyOptions {
 export interface DeduplicationClient {
   /**
    * Changes a job that has not started. All changes are applied atomically. Rejects with INVALID_STATE if the job has
-   * started, and with JOB_NOT_FOUND if it does not exist. Invalid values cause the same errors as in `enqueue()`.
+   * started, and with JOB_NOT_FOUND if it does not exist. Invalid values cause the same errors as in `enqueue()`. A job
+   * has started once a worker has claimed it. After a lost reply, the call can reject although the change was applied.
    */
   update<Input = unknown>(id: JobId, changes: UpdateOptions<Input>): Promise<void>
   /**

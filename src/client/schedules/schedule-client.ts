@@ -16,7 +16,8 @@ export interface ScheduleClient {
    * Creates or updates a schedule. While at least one worker is running, the schedule enqueues one job at each
    * scheduled time (a tick), however many processes there are. The call is idempotent, so every process can make it at
    * startup. A changed input or option applies from the next tick. A changed `cron` or `every` applies immediately.
-   * Rejects with the same errors as `enqueue()`.
+   * Rejects with the same errors as `enqueue()`. A paused schedule stays paused. `id` has at most 128 printable
+   * characters.
    *
    * @example
    * await hf.schedule('digest', sendEmail, { to: 'ada@example.org' }, { cron: '0 8 * * *', timeZone: 'Europe/Berlin' })
@@ -30,7 +31,8 @@ export interface ScheduleClient {
   /**
    * Creates or updates the schedules in `list`, and removes all others whose id starts with `prefix`. A process of an
    * earlier deployment changes nothing while processes with a newer list are running. Rejects with the same errors as
-   * `schedule()`, and stores nothing if an entry is invalid.
+   * `schedule()`, and stores nothing if an entry is invalid. Without the `release` option of `connect()`, Holdfast
+   * tells deployments apart by the ids in the list.
    */
   syncSchedules<Inputs extends readonly unknown[]>(
     prefix: string,

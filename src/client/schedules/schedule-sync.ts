@@ -33,7 +33,8 @@ export interface ScheduleRequest<Input = unknown> {
 export interface SyncSchedulesOptions {
   /**
    * Applies the list once, even if it seems to come from an earlier deployment. Use it for a list that you have just
-   * read from your database. Default false.
+   * read from your database. Default false. Also use it for a prefix per tenant, because a client otherwise checks each
+   * of its prefixes once a minute.
    */
   readonly force?: boolean | Unset
 }

@@ -132,7 +132,8 @@ export interface StreamClient {
   /**
    * Publishes an event inside your own database transaction, on its connection. The event exists only if the
    * transaction commits. On PostgreSQL `offset` is null, because offsets are assigned after the commit. Rejects with
-   * the same errors as `enqueueTx()`. In a synchronous transaction, errors are thrown synchronously.
+   * the same errors as `enqueueTx()`. In a synchronous transaction, errors are thrown synchronously. On SQLite, the
+   * stream must already exist.
    */
   publishTx(
     transaction: Transaction,

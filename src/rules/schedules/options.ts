@@ -29,7 +29,8 @@ export interface ScheduleOptions
   readonly every?: Duration | Unset
   /**
    * The schedule does not fire before this time. With `every`, the first tick is at this time. You can pass
-   * `new Date()` every time your process starts, because that does not restart an existing schedule.
+   * `new Date()` every time your process starts: a running schedule with the same `every` or `cron` ignores a new
+   * `startAt` within the last five minutes. Any other new value moves the ticks.
    */
   readonly startAt?: Instant | LibraryInstant | Unset
   /** The schedule does not fire after this time. */
@@ -41,7 +42,8 @@ export interface ScheduleOptions
   readonly overlap?: Overlap | Unset
   /**
    * What happens to ticks that were missed, for example during downtime. `last` (the default) runs one job for all of
-   * them, `none` runs no job, and `all` runs one job per tick, up to 1,000.
+   * them, `none` runs no job, and `all` runs one job per tick, up to 1,000. With `overlap: 'skip'`, `all` acts like
+   * `last`.
    */
   readonly catchUp?: CatchUp | Unset
   /** Delays each job by a pseudo-random time up to this duration. Every process computes the same delay for a tick. */
