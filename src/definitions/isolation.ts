@@ -21,7 +21,10 @@ export interface IsolationOptions {
    * out of memory without affecting the worker. It is slower than a thread to start and to exchange messages with.
    */
   readonly isolation?: 'thread' | 'process' | Unset
-  /** JavaScript heap limit in MiB, 8 to 1,048,576. Buffers do not count towards it. Default: the Node.js default. */
+  /**
+   * JavaScript heap limit in MiB, 8 to 1,048,576. Buffers do not count towards it. Default: the Node.js default. The
+   * option takes precedence over `--max-old-space-size`.
+   */
   readonly maxHeapMb?: number | Unset
   /** Size of the heap's young generation in MiB, 1 to 1,024. Default: the Node.js default. */
   readonly maxYoungHeapMb?: number | Unset
@@ -53,10 +56,15 @@ export interface IsolationOptions {
   /**
    * The Node flags of each thread or process, such as `['--import', './instrument.js']`. They replace the flags of the
    * worker's command line, so `[]` inherits none. `NODE_OPTIONS` still applies. By default, the worker's flags are
-   * inherited, except those with which the module fails to load. With `'inherit'`, such a load fails instead.
+   * inherited, except those with which the module fails to load. With `'inherit'`, such a load fails instead. Flags for
+   * what Node runs, the inspector, heap and stack sizes, `--env-file`, permissions and profiles are never inherited. A
+   * thread rejects V8's flags. Bun and Deno inherit no flags, and reject any with UNSUPPORTED.
    */
   readonly execArgv?: readonly string[] | 'inherit' | Unset
-  /** Time limit for importing the module and running its `setup()`, 1 ms to 24 days. Default 10 min. */
+  /**
+   * Time limit for importing the module and running its `setup()`, 1 ms to 24 days. Default 10 min. That time does not
+   * count towards a job's `timeout`.
+   */
   readonly setupTimeout?: Duration | Unset
   /**
    * The share of the worker's `resources` that each thread or process holds from its start until it exits, such as

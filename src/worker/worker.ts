@@ -114,8 +114,10 @@ export interface WorkerOptions<Context = AppContext> {
   /** Grace period between aborting a handler's signal and abandoning or terminating the handler. Default 2 s. */
   readonly killGrace?: Duration | Unset
   /**
-   * Lets other jobs use a handler's slot while its `ctx.enqueue`, `ctx.invoke` or `ctx.publish` cannot upload to the blob
-   * store. Code that runs beside such a call does not count towards `concurrency`. Default false.
+   * Lets other jobs use a handler's slot while its `ctx.enqueue`, `ctx.invoke` or `ctx.publish` cannot upload to the
+   * blob store. Code that runs beside such a call does not count towards `concurrency`. Default false. A job that holds
+   * a thread, a process, `needs` or a transaction, or whose step has a `timeout`, is still postponed after
+   * `callDeadline`. A handler continues without a slot if none becomes free within `callDeadline`.
    *
    * A handler that waits in memory for a named limit can lend its slot with both `true` and `false`. `'never'` turns
    * that off too. Use it if a connection pool is sized to `concurrency`.

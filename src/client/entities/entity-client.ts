@@ -70,7 +70,8 @@ export interface EntityRef<State = unknown, Messages = Record<string, unknown>, 
   clearTimer(name: string): Promise<JobHandle<void>>
   /**
    * Returns the state after the last completed message, or undefined if there is none. It needs no worker. Rejects with
-   * ENTITY_MISMATCH if the state has a newer version, or cannot be migrated.
+   * ENTITY_MISMATCH if the state has a newer version, or cannot be migrated. The state includes every message whose
+   * `result()` has resolved.
    */
   state(): Promise<State | undefined>
   /** Iterates over the current state and the newer ones. Rejects like `state()`. */

@@ -7,12 +7,16 @@ import { EncryptedValue } from './codec.ts'
 
 /** The settings that every blob store has. */
 export interface BlobOptions {
-  /** Values that are larger than this many bytes go to the blob store. From 1 KiB to 16 MiB. Default 256 KiB. */
+  /**
+   * Values that are larger than this many bytes go to the blob store. From 1 KiB to 16 MiB. Default 256 KiB. A
+   * synchronous SQLite transaction stores its values inline, and so does `ctx.transaction` in a thread or process.
+   */
   readonly above?: number | Unset
   /**
    * Maintenance deletes an unused blob only after this time. It must be longer than your longest transaction that
    * enqueues a large value, and than the age of any database backup that you may restore. If clients differ, the
-   * longest `grace` applies. At least 1 second. Default 7 days.
+   * longest `grace` applies. At least 1 second. Default 7 days. Keep it long for a large store, because maintenance
+   * reads every record four times in this period.
    */
   readonly grace?: Duration | Unset
 }

@@ -6,7 +6,10 @@ import { invalidArgument } from '../errors.ts'
  * and must not modify their argument.
  */
 export interface Codec {
-  /** Returns the bytes to store. */
+  /**
+   * Returns the bytes to store. If it throws, the write fails with INVALID_PAYLOAD, but a job's error or log line is
+   * stored without its text.
+   */
   encode(bytes: Uint8Array): Uint8Array
   /**
    * Reverses `encode`. Throw an error if the bytes cannot be decoded, for example because a key is missing. Holdfast

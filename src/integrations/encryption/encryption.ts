@@ -14,7 +14,8 @@ const ALGORITHM = 'aes-256-gcm'
 
 /**
  * Returns a codec for `connect()` that encrypts values with AES-256-GCM. It encrypts with the `current` key, and
- * decrypts with any of the `keys`. Throws INVALID_ARGUMENT if a key or key id is invalid.
+ * decrypts with any of the `keys`. Throws INVALID_ARGUMENT if a key or key id is invalid. Each value grows by 33 bytes
+ * plus the length of its key id. `payloadBytesMax` applies to the size before that.
  */
 export function encryption(options: EncryptionOptions): Codec {
   const { currentId, currentKey, keys } = parseKeys(options)

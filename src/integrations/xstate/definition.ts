@@ -19,7 +19,9 @@ export interface MachineOptions<Context = unknown>
   extends Omit<EntityOptions, 'initial' | 'state' | 'messages' | 'migrate' | 'workflow'> {
   /**
    * Converts a stored snapshot that has an earlier version, or that does not fit the machine. The timers and
-   * invocations of a renamed state continue. It may be called several times, so it must have no side effects.
+   * invocations of a renamed state continue. It may be called several times, so it must have no side effects. A move is
+   * a rename if the old state is gone and the target is new. An `after` restarts if its delay or its first target has
+   * changed.
    */
   migrate?:
     | Method<

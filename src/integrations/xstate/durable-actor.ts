@@ -87,7 +87,8 @@ export interface DurableActor<Machine extends MachineLike = AnyStateMachine> {
   subscribe(observer: Observer<SnapshotOf<Machine>> | ((snapshot: SnapshotOf<Machine>) => void)): DurableSubscription
   /**
    * Calls `listener` for each event of this type that the machine emits from now on, in order. `'*'` matches all types.
-   * Missed events and errors of the listener go to `onError`, or else to the log.
+   * Missed events and errors of the listener go to `onError`, or else to the log. Events are retained for a minute, up
+   * to 32 KiB.
    */
   on<Type extends EmittedOf<Machine>['type'] | '*'>(
     type: Type,

@@ -36,7 +36,11 @@ export interface EntityContext<State = unknown, Messages = Record<string, unknow
   ): void
   /** Removes a timer, if it exists. Its message is not handled, even if the timer is already due. */
   clearTimer(name: string): void
-  /** Sends a message to any entity, exactly once. The messages from one entity to another keep their order. */
+  /**
+   * Sends a message to any entity, exactly once. The messages from one entity to another keep their order. The message
+   * arrives before any that is sent after this handler's reply or state was seen, unless a primary of a Redis Cluster
+   * goes down first. `enqueueRate` does not apply to it.
+   */
   send<Accepted, Type extends keyof Accepted & string>(
     entity: EntityDefinition<unknown, Accepted, unknown, unknown>,
     key: EntityKey,
