@@ -2,21 +2,26 @@
  * Converts the repository's files into the site's pages, in the same folders. Each example file and folder gets a page
  * too, so that no link depends on where the repository is hosted.
  */
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 
-const SOURCES = ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'LICENSE-*', 'docs', 'examples', ':!docs/internals']
+const SOURCES = /^(README\.md|CHANGELOG\.md|SECURITY\.md|LICENSE-|docs(?!\/internals)\b|examples\b)/
+/** Hidden files, and the packages, builds and data that running an example creates. */
+const LOCAL = /^(\..*|node_modules|dist|package-lock\.json|.*-data|.*\.(db|db-wal|db-shm|tgz|tsbuildinfo))$/
 const IMAGE = /\.(svg|webp|png|jpe?g|gif)$/
 const CODE_OR_LINK = /(`+)[\s\S]*?\1|(\]\(|\b(?:href|src|srcset)=")([^\s)"#:]+)(?=[\s)"#])/g
 
+function filesIn(root, folder = '') {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = posix.join(folder, entry.name)
+    if (!SOURCES.test(path) || LOCAL.test(entry.name)) return []
+    return entry.isDirectory() ? filesIn(root, path) : [path]
+  })
+}
+
 /** Returns the content of every page and image, by its path in the site. */
 export function collectPages(root) {
-  // Git leaves out the databases and packages that running an example creates.
-  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard', ...SOURCES]
-  const files = execFileSync('git', args, { cwd: root, encoding: 'utf8' })
-    .split('\0')
-    .filter((file) => file !== '' && existsSync(join(root, file)))
+  const files = filesIn(root)
   const folders = new Set(files.filter((file) => file.startsWith('examples/')).map(posix.dirname))
   const targets = new Map([
     ...files.map((file) => [file, pathOf(file)]),

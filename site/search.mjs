@@ -13,10 +13,32 @@ export const keywords = new Map(
   ),
 )
 
+/** A heading, with the anchors directly before it. */
+const SECTION_START = /(<a id="[^"]+"><\/a>(\s|<\/?p>)*)*<h\d /g
+/** The keywords of the rendered pages, by the path of a heading. */
+const sectionKeywords = new Map()
+
+/**
+ * Renders a page for the index, which has one entry per heading. The keywords of an `<a id>` anchor go to the heading
+ * that directly follows the anchor, or else to the section that contains it.
+ */
+function renderPage(source, env, md) {
+  if (/^(examples\/|LICENSE)/.test(env.relativePath)) return ''
+  const html = md.render(source, env)
+  const page = env.relativePath.replace(/\.md$/, '.html')
+  for (const section of html.replace(SECTION_START, '\0$&').split('\0')) {
+    const words = [...section.matchAll(/<(?:a|h\d) id="([^"]+)"/g)].flatMap(
+      ([, id]) => keywords.get(`${page}#${id}`) ?? [],
+    )
+    sectionKeywords.set(`${page}#${/<h\d id="([^"]+)"/.exec(section)?.[1]}`, words.join(', '))
+  }
+  return html
+}
+
 /** Adds the keywords to a section. Only the build calls this function. */
 function extractField(section, field) {
   if (field !== 'keywords') return section[field]
-  return keywords.get(section.id.slice(section.id.lastIndexOf('/docs/') + 1)) ?? ''
+  return sectionKeywords.get(section.id.slice(section.id.lastIndexOf('/docs/') + 1)) ?? ''
 }
 
 /** Splits a page into words. An error code stays whole, and "PermanentError" also yields its two parts. */
@@ -65,12 +87,11 @@ function processTerm(term) {
 }
 
 /** Ranks a feature's page above the pages that mention every feature. A code finds its own entry first. */
-function boostDocument(id, term, section) {
+function boostDocument(id, term) {
   if (term.includes('_') && /\/reference\/(errors|warnings|metrics)\./.test(id)) return 2
   if (/\/(CHANGELOG|earlier-releases)\./.test(id)) return 0.15
   if (/\/reference\/api[/.]|\/#/.test(id)) return 0.3
   if (/\/reference\//.test(id)) return 0.5
-  if (section?.titles.includes('Details and limits')) return 0.6
   if (/\/(migrating|tutorial|performance)\./.test(id)) return 0.6
   // Add-ons repeat the topics of the core, and a search for an add-on usually names it.
   if (/\/(entities|machines|agents|streams|nestjs|nextjs)\./.test(id)) return 0.7
@@ -80,7 +101,7 @@ function boostDocument(id, term, section) {
 export const search = {
   provider: 'local',
   options: {
-    _render: (source, env, md) => (/^(examples\/|LICENSE)/.test(env.relativePath) ? '' : md.render(source, env)),
+    _render: renderPage,
     miniSearch: {
       options: { fields: ['title', 'titles', 'text', 'keywords'], extractField, tokenize, processTerm },
       searchOptions: {

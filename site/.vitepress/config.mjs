@@ -17,6 +17,13 @@ function plainMarkdown(md) {
   }
 }
 
+/** Marks the flags in inline code, because a browser would break a line at their hyphens. */
+function unbreakableFlags(md) {
+  const render = md.renderer.rules.code_inline
+  md.renderer.rules.code_inline = (...args) =>
+    render(...args).replace(/(?<![\w-])--?[a-z][\w-]*/gi, '<span class="flag">$&</span>')
+}
+
 export default defineConfig({
   title: 'Holdfast',
   description,
@@ -27,7 +34,15 @@ export default defineConfig({
   metaChunk: true,
   // links.mjs checks the links instead, with their anchors.
   ignoreDeadLinks: true,
-  markdown: { anchor: { slugify: (title) => slug(title) }, attrs: { disable: true }, config: plainMarkdown },
+  markdown: {
+    anchor: { slugify: (title) => slug(title) },
+    attrs: { disable: true },
+    config: (md) => md.use(plainMarkdown).use(unbreakableFlags),
+  },
+  // The source of an example has up to 120 columns, and no headings for an outline.
+  transformPageData({ relativePath, frontmatter }) {
+    if (/^examples\/(?!(.*\/)?index\.md$)/.test(relativePath)) frontmatter.aside = false
+  },
   vite: {
     // The root's tsconfig.json is for a newer compiler.
     esbuild: { tsconfigRaw: '{}' },
