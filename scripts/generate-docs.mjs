@@ -1,6 +1,6 @@
 // Generates documentation from the code: the API, error, warning and lifecycle references, and marked sections of
-// operations/redis.md, reference/metrics.md and reference/cron.md. Run the build first. With `--check`, it writes
-// nothing and fails if a page is out of date.
+// operations/redis.md, reference/cli.md, reference/metrics.md and reference/cron.md. Run the build first. With
+// `--check`, it writes nothing and fails if a page is out of date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { ERROR_CODES } from '../dist/src/core/errors.js'
@@ -14,6 +14,7 @@ import {
   METRICS,
 } from '../dist/src/observe/metrics/metric-list.js'
 import { apiPages } from './api-reference/pages.mjs'
+import { cliCommands } from './cli-reference.mjs'
 import { clockChangesTable } from './clock-changes.mjs'
 import { aclRules, CONDITIONAL, redisCommands } from './redis-commands.mjs'
 
@@ -236,6 +237,7 @@ export const PAGES = {
   'reference/errors.md': errors(),
   'reference/warnings.md': warnings(),
   ...(await apiPages()),
+  'reference/cli.md': withSection(readFileSync(`${docs}reference/cli.md`, 'utf8'), 'commands', await cliCommands()),
   'operations/redis.md': redis,
   'reference/metrics.md': withSection(readFileSync(`${docs}reference/metrics.md`, 'utf8'), 'series', series()),
   'reference/cron.md': withSection(

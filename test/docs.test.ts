@@ -31,6 +31,15 @@ test('the API reference has a section for every run-time export and every method
   expect(members.filter((name) => !text.includes(`### \`hf.${name}()\``))).toEqual(['namespace', 'capabilities'])
 })
 
+test('the code blocks of the README and the reference fit into 80 columns', () => {
+  const pages = [join(root, 'README.md'), ...DOCS.filter((page) => page.startsWith(join(root, 'docs/reference')))]
+  const lines = pages
+    .flatMap((page) => readFileSync(page, 'utf8').match(/^ *```.*?```$/gms) ?? [])
+    .flatMap((block) => block.split('\n'))
+  expect(lines.length).toBeGreaterThan(500)
+  expect(lines.filter((line) => line.length > 80)).toEqual([])
+})
+
 test('every field in the API reference has a description', () => {
   const folder = join(root, 'docs/reference/api')
   const fields = readdirSync(folder)

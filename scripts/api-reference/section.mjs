@@ -1,5 +1,6 @@
 // Renders one declaration as Markdown: its signatures, its JSDoc, a table of its fields and a section per method.
 import { simplified, withoutHelpers } from './helper-types.mjs'
+import { WIDTH, wrapCode } from './wrap.mjs'
 
 const KINDS = {
   TSDeclareFunction: 'function',
@@ -20,7 +21,6 @@ const RECEIVERS = [
 const CONVENTIONAL = new Set(['AppContext', 'Duration', 'Instant', 'JobId', 'LibraryInstant'])
 /** The unexported interfaces of these modules describe objects that a framework or a driver supplies. */
 const FOREIGN_SHAPES = /\/(adapters\/(fastify|nest\/)|transactions\/)/
-const WIDTH = 110
 /** The type of a larger constant is its whole value, which another reference page presents as a table. */
 const MAX_CONSTANT_LENGTH = 400
 
@@ -136,7 +136,7 @@ const isLargeConstant = (declaration) =>
   methodsOf(declaration).size === 0 &&
   oneLine(declaration.module, typeOf(declaration.nodes[0])).length > MAX_CONSTANT_LENGTH
 
-const code = (text) => `\`\`\`ts\n${text}\n\`\`\``
+const code = (text) => `\`\`\`ts\n${wrapCode(text)}\n\`\`\``
 /** An `@example` is bare code, which extends to the next tag or to the end of the comment. */
 const withExamples = (doc) => doc.replace(/@example\n(.*?)(?=\n+@|$)/gs, (_, text) => `Example:\n\n${code(text)}`)
 const cell = (text) => text.replace(/\s+/g, ' ').replaceAll('|', '\\|')
