@@ -53,7 +53,13 @@ export interface Stats {
  * The result of `health()`. It can be the JSON body of a health endpoint: respond with 200 if `ok`, and 503 otherwise.
  */
 export interface Health {
-  /** False if the store does not respond, or a worker of this client cannot claim jobs. */
+  /**
+   * False if the store does not respond, or a worker of this client cannot claim jobs. That includes a worker whose last
+   * claim failed, that stopped after a fatal error, or that has a free slot but has stopped claiming. It also includes
+   * one with too many handlers that cannot be stopped, too many results that it cannot upload, or only handlers that wait
+   * for jobs which need their slots or resources. `ok` is also false for a minute after the event loop was blocked for
+   * longer than `maxBlocked`, or than the shortest lease if no thread renews leases.
+   */
   readonly ok: boolean
   /** One sentence per problem. Empty if `ok` is true. */
   readonly problems: readonly string[]

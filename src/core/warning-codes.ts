@@ -89,7 +89,7 @@ export const WARNINGS = {
   },
   CALLS_REFUSED: {
     action: 'fixHandler',
-    meaning: 'A handler had [too many `ctx` calls pending](thresholds.md), and further calls were rejected',
+    meaning: 'A handler had [too many `ctx` calls pending](thresholds.md#enqueueing), and further calls were rejected',
     advice: 'Await the calls, in groups if there are many',
     repeat: oncePer('attempt'),
   },
@@ -171,7 +171,7 @@ export const WARNINGS = {
     action: 'checkWork',
     meaning:
       'An enqueue was resent after a lost reply. Its job runs again if it has already completed and been deleted',
-    advice: '[Retain completed jobs](../operations/dashboard.md#retention) for at least a minute',
+    advice: '[Retain completed jobs](../operations/retention.md) for at least a minute',
     repeat: RATE_LIMITED,
   },
   ENQUEUE_OUTSIDE_TRANSACTION: {
@@ -310,7 +310,7 @@ export const WARNINGS = {
     meaning:
       "The workers' retention overrode `keepCancelled: 0`, so a new job with the cancelled job's idempotency key is dropped",
     advice:
-      '[Set the same age in the workers](../operations/dashboard.md#jobs-that-finish-without-their-worker), or call `remove()` after `cancel()`',
+      '[Set the same age in the workers](../operations/retention.md#if-processes-have-different-settings), or call `remove()` after `cancel()`',
     repeat: oncePer('client'),
   },
   LAST_ATTEMPT_INTERRUPTED: {
@@ -630,7 +630,7 @@ export const WARNINGS = {
   RETENTION_COUNT_IGNORED: {
     action: 'review',
     meaning: '`hf.maintain()` did not apply the `count` of its client, because no queue has only workers with a count',
-    advice: 'Set the [retention](../operations/dashboard.md#retention) in every worker of the queue, or pass `queues`',
+    advice: 'Set the [retention](../operations/retention.md) in every worker of the queue, or pass `queues`',
     repeat: RATE_LIMITED,
   },
   ROW_LOCKED: {

@@ -8,7 +8,8 @@ import { callKeyFunction } from './deduplication.ts'
 export interface LabelContract<Input> {
   /**
    * Returns a searchable description of a job for job lists, such as a file name, or null for none. It is called at
-   * enqueue, before the input is validated. A label is shortened to 200 characters, and is not encrypted.
+   * enqueue, before the input is validated. A label is shortened to 200 characters, and is not encrypted. Hook jobs
+   * and replays inherit it, except for a replay with a new input.
    */
   readonly label?: ((input: Input) => string | null | undefined) | Unset
 }
