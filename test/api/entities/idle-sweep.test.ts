@@ -33,3 +33,28 @@ test.each([
   await world.run(4.5 * HOUR)
   expect(sweepCount).toBe(sweeps)
 })
+
+test('an entity that never gets its timer does not make a worker read 120 pages every minute', async () => {
+  await (await (await memoryHarness()).connect()).runUntilEmpty({ handlers })
+  let [sweepCount, pageCount] = [0, 0]
+  let blocked: Reply<'entity.list'> | undefined
+  const { world, client } = virtualClient((store) => ({
+    // The last page always has the record of the blocked entity from before its check.
+    call: (async (type, request) => {
+      if (type !== 'entity.list') return store.call(type, request)
+      const query = request as Request<'entity.list'>
+      if (query.after === null) [sweepCount, pageCount] = [sweepCount + 1, 0]
+      pageCount += 1
+      blocked ??= await store.call('entity.list', { ...query, prefix: 'blocked', after: null })
+      const reply = await store.call('entity.list', { ...query, prefix: 'k', after: null })
+      return pageCount < 120 ? { ...reply, entities: Array(query.limit).fill(reply.entities[0]) } : blocked
+    }) as Backend['call'],
+  }))
+  const withoutIdle = handleEntity(defineEntity<number>('counter', { initial: () => 0 }), { touch: () => {} })
+  await settledAt(world, client.entity(entity, 'blocked').send('touch', null))
+  await settledAt(world, client.runUntilEmpty({ handlers: [withoutIdle] }))
+  await settledAt(world, client.entity(entity, 'k').send('touch', null))
+  await settledAt(world, client.worker({ handlers, poll: '1m', reap: '1m' }))
+  await world.run(2.5 * HOUR)
+  expect({ sweepCount, pageCount }).toEqual({ sweepCount: 2, pageCount: 120 })
+})

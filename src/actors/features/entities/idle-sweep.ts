@@ -23,7 +23,7 @@ const START_DELAY_MS = 1_000
 const RETRY_MS = 60_000
 /** The interval after a sweep that had nothing to do. */
 const REPEAT_MS = 3_600_000
-/** Replaces that interval if there are many entities, so that the cost per hour has a limit. */
+/** The least rest after a sweep has read all entities, so that the cost per hour has a limit. */
 const REPEAT_MS_PER_PAGE = 60_000
 const PAGE_SIZE = 500
 /** At most this many checks are ahead of the application's jobs. */
@@ -33,7 +33,7 @@ const BACKLOG_POLL_MS = { first: 20, max: 5_000 }
 export class IdleSweep {
   #timer: TimerHandle | null = null
   #isStopped = false
-  /** The number of pages that the last sweep has read. */
+  /** The number of pages that the last run has read, or 0 if it has not reached the last one. */
   #pageCount = 0
 
   constructor(
@@ -44,8 +44,9 @@ export class IdleSweep {
 
   start(delayMs = START_DELAY_MS): void {
     if (this.#isStopped || this.host.isOneShot) return
+    // A blocked entity lacks its timer in every sweep, although its check is already queued.
     const sweep = async (): Promise<void> =>
-      this.start((await this.run()) ? Math.max(REPEAT_MS, this.#pageCount * REPEAT_MS_PER_PAGE) : RETRY_MS)
+      this.start(Math.max((await this.run()) ? REPEAT_MS : RETRY_MS, this.#pageCount * REPEAT_MS_PER_PAGE))
     this.#timer = this.host.env.timers.set(() => void sweep(), delayMs, true)
   }
 
@@ -56,6 +57,7 @@ export class IdleSweep {
 
   /** Returns true if this worker has found that no entity lacks its timer. Never rejects. */
   async run(): Promise<boolean> {
+    this.#pageCount = 0
     try {
       return (await this.#isResponsible()) && (await this.#sweep())
     } catch (error) {
@@ -85,12 +87,12 @@ export class IdleSweep {
     const { job, idleMs } = this.entity
     const query = { queue: job.queue, name: job.type, prefix: '', limit: PAGE_SIZE }
     const { nowMs } = await backend.ask('store.health', {})
-    this.#pageCount = 0
+    let pageCount = 0
     let isComplete = true
     let after: string | null = null
     do {
       const { entities }: Reply<'entity.list'> = await backend.ask('entity.list', { ...query, after })
-      this.#pageCount += 1
+      pageCount += 1
       const lacking = entities.filter(({ header }) => missingIdleTime(parseHeader(header), idleMs, nowMs) !== null)
       isComplete &&= lacking.length === 0
       for (const batch of batchesOf(lacking, BATCH_SIZE)) if (!(await this.#sendChecks(batch))) return false
@@ -98,6 +100,7 @@ export class IdleSweep {
       // A store in this process replies without yielding to the event loop.
       await new Promise<void>((resolve) => timers.defer(resolve))
     } while (after !== null && !this.#isStopped)
+    this.#pageCount = pageCount
     return isComplete
   }
 
