@@ -30,6 +30,7 @@ import { type RedisSession, serverTimeMs } from '../session.ts'
 import { auditBuckets } from './audit.ts'
 import { emptyTrash, listBuckets, type QueueContext } from './buckets.ts'
 import { shortenHistory } from './full-server.ts'
+import { HistoryCache } from './history-cache.ts'
 import { MemoryPressure, memoryOf, REUSE_MS_PER_QUEUE, USED_SHARE } from './memory-pressure.ts'
 import { restoreBucket } from './move.ts'
 import { type ArchivedQueue, archiveQueue, FINISHED_SETS, HISTORY_BYTES_MIN, measureHistory } from './queue-archiver.ts'
@@ -44,7 +45,9 @@ const RESTORE_TRIES_MAX = 100
 
 export class RedisArchive implements Archive {
   readonly pressure: MemoryPressure
+  private readonly histories = new HistoryCache()
   private readonly lastWalks = new Map<string, string>()
+  private readonly skippedRounds = new Map<string, number>()
   private measured: { readonly at: number; readonly histories: Promise<LargeHistories> } | null = null
 
   constructor(
@@ -144,22 +147,26 @@ export class RedisArchive implements Archive {
     const queues = await this.registry.listAvailable()
     const state = await this.state()
     if (state === 'off') return 0
-    const { session, random, confirmOn, lastWalks } = this
+    const { session, random, confirmOn, lastWalks, skippedRounds } = this
     const leavesMarks = await this.mayHaveEarlierClients()
-    const hasLittleRoom = this.pressure.newRoomCheck()
-    const round = { random, proceed, confirmOn, leavesMarks, isComplete, hasLittleRoom, lastWalks }
+    const roomOf = this.pressure.newRoomCheck()
+    const round = { random, proceed, confirmOn, leavesMarks, isComplete, roomOf, lastWalks, skippedRounds }
     const errors: unknown[] = []
     const onError = (error: unknown): undefined => {
       if ((error as HoldfastError).retryable) throw error
       errors.push(error)
     }
+    const archive = async (context: QueueContext): Promise<ArchivedQueue | null> => {
+      const isUrgent = this.pressure.overrunQueues.has(context.queue)
+      const mustBeNew = async () => isComplete || (await roomOf(context.queue)) !== 'ample'
+      return archiveQueue({ ...context, ...round, isUrgent }, await this.histories.measure(context, mustBeNew))
+    }
+    this.histories.startRound()
     const archived: ArchivedQueue[] = []
     for (const context of await this.withHistory(queues)) {
       if (!(await proceed())) break
-      const isUrgent = this.pressure.overrunQueues.has(context.queue)
       // A rollback can stay interrupted for long, and retention must still free memory.
-      const work = state === 'restoring' ? emptyTrash(context) : archiveQueue({ ...context, ...round, isUrgent })
-      const queue = await work.catch(onError)
+      const queue = await (state === 'restoring' ? emptyTrash(context) : archive(context)).catch(onError)
       if (queue) archived.push(queue)
     }
     if (!isComplete) await recheck(session, archived, onError)

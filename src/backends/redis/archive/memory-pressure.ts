@@ -7,7 +7,7 @@ import { checkWrite, readServerMemory, type ServerMemory } from '../maintenance/
 import { numberOf, optionalNumber } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 import type { QueueContext } from './buckets.ts'
-import { measureHistory } from './queue-archiver.ts'
+import { measureHistory, type Room } from './queue-archiver.ts'
 
 /** Deletion starts above the first share of the limit, and ends below the second. */
 export const USED_SHARE = { high: 0.9, low: 0.8 } as const
@@ -76,8 +76,8 @@ export class MemoryPressure {
     return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
   }
 
-  /** Returns a check for one round, which reads each server once. A server that hides its room may have little. */
-  newRoomCheck(): (queue: string) => Promise<boolean> {
+  /** Returns a check for one round, which reads each server once. A server that hides its room may have none. */
+  newRoomCheck(): (queue: string) => Promise<Room> {
     const { session } = this
     const shareByNode = new Map<string | undefined, number>()
     return async (queue) => {
@@ -85,7 +85,8 @@ export class MemoryPressure {
       // The check for a full server reports a failed read.
       const share = shareByNode.get(node) ?? (await memoryOf({ session, queue }).catch(() => null))?.usedShare ?? 1
       shareByNode.set(node, share)
-      return share >= LITTLE_ROOM_SHARE
+      if (share > USED_SHARE.high) return 'none'
+      return share >= LITTLE_ROOM_SHARE ? 'little' : 'ample'
     }
   }
 

@@ -17,8 +17,8 @@ const NEWEST = { jobs: 1_000, bytes: 1_000_000 } as const
 /** Replaces both sizes in an urgent round. */
 const URGENT_BYTES = 100_000
 export const PAGE_JOBS = 250
-/** On a server with little room, a round checks this share of a queue's history for jobs that have finished late. */
-const RECHECKED_SHARE = 1 / 30
+/** On a server with little room, this many rounds check as many pages as a queue has, for jobs that finished late. */
+const RECHECK_ROUNDS = 30
 
 export interface History {
   readonly archiveBytes: number
@@ -38,6 +38,9 @@ export async function measureHistory({ session, queue }: QueueContext): Promise<
   return { archiveBytes: numberOf(archiveBytes), bucketCount: numberOf(bucketCount), estimatedBytes, sets }
 }
 
+/** A server has little room from 70% of its limit, and none above 90%. */
+export type Room = 'ample' | 'little' | 'none'
+
 export interface QueueRound extends MoveContext {
   readonly proceed: () => Promise<boolean>
 }
@@ -49,9 +52,11 @@ interface Round extends QueueRound {
   readonly isComplete: boolean
   readonly random: Random
   readonly confirmOn: () => Promise<boolean>
-  readonly hasLittleRoom: (queue: string) => Promise<boolean>
+  readonly roomOf: (queue: string) => Promise<Room>
   /** By set: its size and the start of the last walk in this process. The same walk would find nothing to move. */
   readonly lastWalks: Map<string, string>
+  /** By queue: the rounds of this process that have left their random places unchecked, because there was room. */
+  readonly skippedRounds: Map<string, number>
 }
 
 /** The jobs of a finished set that belong in the archive. */
@@ -70,12 +75,18 @@ export interface ArchivedQueue {
 }
 
 /** Returns null if the queue is too small for an archive. */
-export async function archiveQueue(round: Round): Promise<ArchivedQueue | null> {
-  const { bucketCount, estimatedBytes, sets } = await measureHistory(round)
+export async function archiveQueue(round: Round, history: History): Promise<ArchivedQueue | null> {
+  const { bucketCount, estimatedBytes, sets } = history
   const bytesMin = round.isUrgent ? URGENT_BYTES : HISTORY_BYTES_MIN
   if (bucketCount === 0 && (estimatedBytes < bytesMin || !(await round.confirmOn()))) return null
   await emptyTrash(round)
-  const hasLittleRoom = await round.hasLittleRoom(round.queue)
+  const room = await round.roomOf(round.queue)
+  const hasLittleRoom = room !== 'ample'
+  // The pass can be hours behind, so the skipped checks are made up for before history may have to be deleted. A
+  // full server cannot wait for them.
+  const skippedCount = round.skippedRounds.get(round.queue) ?? 0
+  const share = hasLittleRoom ? (1 + (room === 'little' ? skippedCount : 0)) / RECHECK_ROUNDS : 0
+  const isComplete = round.isComplete || share >= 1
   const newestBytes = round.isUrgent ? URGENT_BYTES : NEWEST.bytes
   const older: OlderJobs[] = []
   let movedCount = 0
@@ -85,15 +96,17 @@ export async function archiveQueue(round: Round): Promise<ArchivedQueue | null> 
     if (from === null) continue
     older.push({ role, from })
     const [set, start] = [`${round.queue} ${role}`, `${count} ${from}`]
-    if (round.isComplete || hasLittleRoom || round.lastWalks.get(set) !== start)
-      movedCount += await walk(round, role, from)
+    if (isComplete || hasLittleRoom || round.lastWalks.get(set) !== start)
+      movedCount += await walk({ ...round, isComplete }, role, from)
     if (await round.proceed()) round.lastWalks.set(set, start)
-    const pageCount = hasLittleRoom && !round.isComplete ? Math.ceil(olderCount / PAGE_JOBS) - 1 : 0
-    for (let checked = 0; checked < pageCount * RECHECKED_SHARE && (await round.proceed()); checked += 1) {
+    const pageCount = isComplete ? 0 : Math.ceil(olderCount / PAGE_JOBS) - 1
+    for (let checked = 0; checked < pageCount * share && (await round.proceed()); checked += 1) {
       const rank = (1 + Math.floor(round.random.next() * pageCount)) * PAGE_JOBS - 1
       movedCount += await walk(round, role, await scoreAt(round, role, rank))
     }
   }
+  if (room === 'ample') round.skippedRounds.set(round.queue, skippedCount + 1)
+  else if (room === 'little') round.skippedRounds.delete(round.queue)
   return { round, movedCount, older, hasJobs: sets.some(({ count }) => count > 0), hasLittleRoom }
 }
 

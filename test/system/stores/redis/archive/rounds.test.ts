@@ -45,6 +45,13 @@ async function callsOf(command: string, work: () => Promise<unknown>): Promise<n
   return Number(new RegExp(`cmdstat_${command}:calls=(\\d+)`).exec(stats)?.[1] ?? 0)
 }
 
+async function limitMemory(share: number): Promise<void> {
+  // On a small server, the buffers of connections would change the share.
+  await server.command('SETRANGE', 'padding', 30_000_000, 'x')
+  const usedBytes = Number(/used_memory:(\d+)/.exec(String(await server.command('INFO', 'memory')))?.[1])
+  await server.command('CONFIG', 'SET', 'maxmemory', Math.round(usedBytes / share))
+}
+
 async function isArchived(id: string): Promise<boolean> {
   const [queue = '', idInQueue = ''] = id.split('/')
   return String(await server.command('HGET', keyOf(queue, 'run'), idInQueue)).includes('@')
@@ -97,6 +104,47 @@ test('an idle round reads four pages, whatever the number of queues', async () =
   })
 })
 
+/** Returns how many of 30 small queues the second round of a process samples. */
+async function sampledQueues(betweenRounds: (client: Awaited<ReturnType<typeof open>>) => Promise<unknown>) {
+  const client = await open()
+  const queues = Array.from({ length: 30 }, (_, index) => `q${index + 10}`)
+  await client.hf.enqueueMany(queues.map((queue) => ({ job: 'plain', input: INPUT, options: { queue } })))
+  await client.hf.runUntilEmpty({ handlers, queues })
+  return inNewProcess(async (backend) => {
+    await round(backend)
+    await betweenRounds(client)
+    return callsOf('evalsha', () => round(backend))
+  })
+}
+
+test('an idle round samples ten queues, whatever their number', async () => {
+  expect(await sampledQueues(async () => {})).toBe(10)
+})
+
+test('a round also samples a queue in which a job has finished', async () => {
+  expect(await sampledQueues(({ finish }) => finish('q39', 1))).toBe(11)
+})
+
+test('a round samples every queue of a server with little room', async () => {
+  expect(await sampledQueues(() => limitMemory(0.8))).toBe(30)
+})
+
+test('rounds sample unchanged queues in turn', async () => {
+  const { hf } = await open()
+  const queues = Array.from({ length: 30 }, (_, index) => `q${index + 10}`)
+  const jobs = queues.flatMap((queue) => [1, 2].map(() => ({ job: 'plain', input: INPUT, options: { queue } })))
+  const [large = '', newest = ''] = (await hf.enqueueMany(jobs)).slice(-2).map(({ id }) => id)
+  await hf.runUntilEmpty({ handlers, queues })
+  await inNewProcess(async (backend) => {
+    await round(backend)
+    // This stands for values that the first sample has missed.
+    for (const id of [large, newest])
+      await server.command('HSET', keyOf('q39', 'outputs'), id.slice('q39/'.length), 'x'.repeat(4_500_000))
+    for (let count = 0; count < 3; count += 1) await round(backend)
+  })
+  expect(await isArchived(large)).toBe(true)
+})
+
 test('a pass starts again if its position is corrupt', async () => {
   const [late = ''] = await (await open()).lateJobsIn('a')
   await server.command('SET', 'hf:{default}:recheck_position', 'z completed nonsense')
@@ -114,10 +162,30 @@ test.each([
   [0.75, true],
 ])('at %d of maxmemory, a round also checks random pages: %s', async (share, isFound) => {
   const [late = ''] = await (await open()).lateJobsIn('a')
-  const usedBytes = Number(/used_memory:(\d+)/.exec(String(await server.command('INFO', 'memory')))?.[1])
-  await server.command('CONFIG', 'SET', 'maxmemory', Math.round(usedBytes / share))
+  await limitMemory(share)
   await inNewProcess(round)
   expect(await isArchived(late)).toBe(isFound)
+})
+
+test('the first round with little room makes up for the rechecks that earlier rounds have skipped', async () => {
+  const { hf, finish } = await open()
+  const older = await finish('a', 600)
+  const late = await hf.enqueue('plain', INPUT, { queue: 'a', delay: '1h' })
+  const history = [...older, ...(await finish('a', 1_900))]
+  await inNewProcess(async (backend) => {
+    await archiveIds(backend, history.slice(0, -1_000))
+    for (let count = 0; count < 30; count += 1) await round(backend)
+    await hf.retryNow(late.id)
+    const worker = await hf.worker({ handlers, queues: ['a'] })
+    await late.result().finally(() => worker.stop())
+    await limitMemory(0.95)
+    expect(await callsOf('zrevrangebyscore', () => round(backend)), 'a full server does not wait').toBe(2)
+    await limitMemory(0.8)
+    await round(backend)
+    expect(await isArchived(late.id)).toBe(true)
+    // The newest page, and one from a random place.
+    expect(await callsOf('zrevrangebyscore', () => round(backend))).toBe(2)
+  })
 })
 
 test('the audit takes ten small buckets per round, until it has checked those of every queue', async () => {
