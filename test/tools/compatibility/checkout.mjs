@@ -7,8 +7,10 @@ import { parseSync } from 'rolldown/utils'
 import { PORT, REDIS_RECOUNT } from './test-files.mjs'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
+/** Like the port, this file names folders of the build, which may move. */
+const API_PAGES = 'scripts/api-reference/pages.mjs'
 /** Tests that check the version or the entry points read `package.json`. The source is no contract, so it stays. */
-const FROM_CURRENT = ['package.json', PORT, REDIS_RECOUNT]
+const FROM_CURRENT = ['package.json', PORT, REDIS_RECOUNT, API_PAGES]
 const DEPENDENCIES = ['node_modules', 'test/optional/node_modules']
 
 /** @param {string} commit @param {string} folder */
