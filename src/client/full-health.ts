@@ -1,7 +1,7 @@
 /** The reads of `doctor`. `health()` must answer a probe quickly, but a person can wait for a slow store. */
 import type { Finding, FindingList } from '../observe/findings/finding.ts'
 import { withLimitFindings } from '../observe/findings/named-limits.ts'
-import { hasUnfinishedScan } from '../observe/findings/queue-rotation.ts'
+import { hasUnfinishedSearch } from '../observe/findings/stuck/oldest-jobs.ts'
 import type { ScanMode } from '../observe/findings/scan-budget.ts'
 import { clockSkewFindings, readStoreFindings } from '../observe/findings/store.ts'
 import { infosOf, type ListedWorker, seenAndLoadingWorkers } from '../worker/worker-list.ts'
@@ -55,5 +55,5 @@ export const readAllFindings = (
 /** True if `readAllFindings` has stopped at its bound. A check that has failed is a finding instead. */
 export function hasStoppedEarly(client: Holdfast): boolean {
   const { backend, clock } = clientInternals(client).engine
-  return hasUnfinishedScan(backend, clock.now())
+  return hasUnfinishedSearch(backend, clock.now())
 }

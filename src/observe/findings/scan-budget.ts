@@ -2,7 +2,6 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { QueueStats } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES } from '../../core/job.ts'
-import { STUCK_MS } from '../../core/suspect-jobs.ts'
 import { ReadBudget } from '../read-budget.ts'
 
 /** A `brief` or `continued` scan stops at a bound, and the client's next check resumes it. A `complete` one pauses. */
@@ -27,10 +26,6 @@ export async function isHugeBacklog(queues: readonly QueueStats[], backend: Back
   const recount = await backend.ask('queue.stats', { queues: large.map(({ queue }) => queue), atMost: ORDINARY_JOBS })
   return total - unfinishedIn(large) + unfinishedIn(recount.queues) > ORDINARY_JOBS
 }
-
-/** The result of a scan that ended at `completedAt` stands in for the part that the next scan has not reached. */
-export const isRecent = ({ completedAt }: { readonly completedAt: number }, nowMs: number): boolean =>
-  Math.abs(nowMs - completedAt) < STUCK_MS
 
 /** The share of one scan in one check. */
 export class ScanBudget {

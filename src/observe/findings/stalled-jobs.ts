@@ -16,13 +16,12 @@ import { formatDuration } from '../explain/wording.ts'
 import { isStalled, readOldest } from './backlog-progress.ts'
 import { type Finding, finding, notChecked } from './finding.ts'
 import { readLongWaits } from './long-waits.ts'
-import { rotationOf } from './queue-rotation.ts'
 import { readQueueUsage } from './queue-usage.ts'
 import { GRACE_MS, hasOldJob, LOADING_ADVICE, LONG_WAIT_MS, unexplainedWait, workersServing } from './rules.ts'
-import { isHugeBacklog, ScanBudget, type ScanMode } from './scan-budget.ts'
+import type { ScanMode } from './scan-budget.ts'
 import { typesFinishedSince } from './series-totals.ts'
 import { Evidence } from './stuck/evidence.ts'
-import { findStuckJobs, hasUnfinishedJobs, STUCK_KINDS, searchCandidates } from './stuck/stuck-jobs.ts'
+import { readStandstills, readStuckJobs } from './stuck/stuck-jobs.ts'
 import { adviceForProblem, levelOfProblem } from './worker-problems.ts'
 
 const CONCURRENT_READS = 10
@@ -57,51 +56,22 @@ interface Suspect {
   readonly type: string | null
 }
 
+/** Every check judges all queues, so that an outage is reported whole. Only the search for old jobs has a bound. */
 export async function readStalledJobs(reader: ExplainReader, workload: Workload): Promise<readonly Finding[]> {
-  const { backend } = reader
-  const { nowMs, workers, minutes, canWait = false, scanMode = 'continued' } = workload
-  const isHuge = await isHugeBacklog(workload.queues, backend)
-  const evidence = new Evidence(reader, nowMs, workers, minutes, workload.queues)
-  const budget = isHuge ? new ScanBudget(backend, scanMode) : null
-  const failures: unknown[] = []
-  const candidatesIn = await searchCandidates(workload.queues, evidence, { budget, canWait }).catch(
-    (error: unknown) => () => Promise.reject(error),
-  )
-  const check = async (queues: readonly QueueStats[], previous: readonly Finding[]): Promise<readonly Finding[]> => {
-    const known = [
-      ...(await examineAll({ ...workload, queues }, evidence)),
-      ...(await readLongWaits(queues, minutes, evidence)),
-    ]
-    try {
-      return [...known, ...(await findStuckJobs(await candidatesIn(queues.map(({ queue }) => queue)), evidence, known))]
-    } catch (error) {
-      failures.push(error)
-      return [...known, ...previous.filter(({ kind }) => STUCK_KINDS.includes(kind))]
-    }
-  }
-  const findings = await (isHuge
-    ? rotationOf(backend).checkSome(byUrgency(workload), check, new ScanBudget(backend, scanMode), nowMs)
-    : rotationOf(backend).checkAll(workload.queues, check))
-  if (failures.length === 0) return findings
-  // A failed search for warnings must not hide a finding that fails `doctor`.
-  const severe = findings.find(({ level }) => level === 'bad')
-  if (severe === undefined) throw failures[0]
-  return [...findings, notChecked('for stuck jobs', null, severe.queue)]
-}
-
-/** A check may reach only the first queues. Broken workers lead, because their finding fails `doctor`. */
-function byUrgency({ queues, workers, minutes, nowMs }: Workload): readonly QueueStats[] {
-  const broken = workers.filter(({ problems }) => problems?.length)
-  const urgencyOf = (stats: QueueStats): number => {
-    if (!hasOldJob(stats)) return 0
-    const isStill = typesFinishedSince(minutes, stats.queue, nowMs - GRACE_MS).size === 0
-    return 1 + Number(isStill) + 2 * Number(workersServing(stats.queue, broken).length > 0)
-  }
-  return queues
-    .filter(hasUnfinishedJobs)
-    .map((stats) => ({ stats, urgency: urgencyOf(stats) }))
-    .sort((a, b) => b.urgency - a.urgency || (b.stats.oldestReadyMs ?? 0) - (a.stats.oldestReadyMs ?? 0))
-    .map(({ stats }) => stats)
+  const { nowMs, queues, workers, minutes, canWait = false, scanMode = 'continued' } = workload
+  const evidence = new Evidence(reader, nowMs, workers, minutes, queues)
+  const known = [
+    ...(await examineAll(workload, evidence)),
+    ...(await readLongWaits(queues, minutes, evidence)),
+    ...(await readStandstills(evidence)),
+  ]
+  const stuck = await readStuckJobs(evidence, known, { scanMode, canWait }).catch((error: unknown) => {
+    // A failed search for warnings must not hide a finding that fails `doctor`.
+    const severe = known.find(({ level }) => level === 'bad')
+    if (severe === undefined) throw error
+    return [notChecked('for stuck jobs', null, severe.queue)]
+  })
+  return [...known, ...stuck]
 }
 
 async function examineAll(workload: Workload, evidence: Evidence): Promise<readonly Finding[]> {

@@ -15,8 +15,11 @@ const LAST_QUEUE = 'tenant-199'
 const SCAN_RATE = 250
 const CALL_MS = 1
 
-/** Each queue stores one job, which stands for `jobsPerQueue`. The newest job of all waits for a cancelled parent. */
-async function stageBacklog(jobsPerQueue: number, latencyMs = 0) {
+/**
+ * Each queue stores one job, which stands for `jobsPerQueue`. The newest job of all waits for a cancelled parent.
+ * `scans` has the share of the backlog that the search of a state must scan.
+ */
+async function stageBacklog(jobsPerQueue: number, latencyMs = 0, scans: Record<string, number> = { waiting: 1 }) {
   const staged = await stage()
   const { hf, store, done, sleep, pass } = staged
   await done(hf.enqueueMany(QUEUES.map((queue) => ({ job: defineJob('sync', { queue }), input: null }))))
@@ -33,8 +36,8 @@ async function stageBacklog(jobsPerQueue: number, latencyMs = 0) {
   const call = store.call.bind(store)
   store.call = async (type, request) => {
     if (request.usage?.length) usage.usageQueues.push(request.usage)
-    if (request.exceptTypes && request.states.includes('waiting')) {
-      const remaining = Number(request.cursor ?? jobsPerQueue * QUEUES.length)
+    if (request.exceptTypes && request.states[0] in scans) {
+      const remaining = Number(request.cursor ?? jobsPerQueue * QUEUES.length * scans[request.states[0]])
       const scanned = Math.min(remaining, request.timeLimitMs * SCAN_RATE)
       await work(scanned / SCAN_RATE)
       if (scanned < remaining) return { jobs: [], cursor: String(remaining - scanned) }
@@ -96,20 +99,36 @@ describe('an ordinary backlog', () => {
 
 describe('many old jobs', () => {
   it('make doctor stop with a note, after short calls that take under 0.4 s', async () => {
-    const { doctor, done, announce, usage } = await stageBacklog(5_000)
-    await announce()
-    expect(new Set(await done(doctor(false)))).toEqual(new Set(['note jobs_stalled', 'note backlog search']))
+    const { doctor, done, usage } = await stageBacklog(5_000)
+    expect(await done(doctor(false))).toEqual(['note backlog search'])
     expect(usage.totalMs).toBeLessThan(400)
     expect(usage.longestMs).toBeLessThanOrEqual(50)
   })
 
-  it('do not hide a broken worker from doctor', async () => {
-    const { doctor, done, announce, store } = await stageBacklog(5_000)
-    await announce({ queues: QUEUES.slice(0, -1) })
-    const problems = [{ kind: 'load_failed', type: 'sync', text: 'failed to load' }]
-    const workers = [heartbeatOf('broken', { queues: [LAST_QUEUE], types: ['sync'], problems })]
-    await done(store.call('worker.heartbeat', { workers, stoppedWorkerIds: [], forgetAfterMs: MINUTE }))
+  it('do not hide from doctor that a worker of all queues cannot load the handler of one', async () => {
+    const { hf, doctor, done, pass, announce } = await stageBacklog(5_000)
+    await done(hf.enqueue('report', null, { queue: 'reports' }))
+    await pass(2 * MINUTE)
+    const problems = [{ kind: 'load_failed', type: 'report', text: 'failed to load' }]
+    await announce({ queues: [...QUEUES, 'reports'], types: ['sync', 'report'], problems })
     expect(await done(doctor(false))).toContain('wrong jobs_stalled')
+  })
+
+  it.each([
+    ['jobs_stalled', {}],
+    ['no_handler', { types: ['other'] }],
+  ])('do not delay %s in any queue', async (kind, worker) => {
+    const { check, announce } = await stageBacklog(5_000)
+    await announce(worker)
+    expect(ofKind(await check(), kind)).toHaveLength(QUEUES.length)
+  })
+
+  it('do not keep a finding after its repair', async () => {
+    const { check, announce } = await stageBacklog(5_000)
+    await announce({ types: ['other'] })
+    await check()
+    await announce()
+    expect(ofKind(await check(), 'no_handler')).toEqual([])
   })
 
   it('are searched to the end by doctor --strict, in about 5 % of the time', async () => {
@@ -130,28 +149,25 @@ describe('many old jobs', () => {
     expect(seen.filter((each, index) => each !== seen[index - 1])).toEqual(['true 0', 'false 1'])
   })
 
-  it('keep the finding of a queue until the queue is checked again', async () => {
-    const { check, pass, announce } = await stageBacklog(5_000)
-    const counts: number[] = []
-    for (let call = 0; call < 10; call += 1) {
-      await announce()
-      counts.push(ofKind(await check(), 'jobs_stalled').length)
-      await pass(30_000)
+  it('give a complete check in every round, even if the checks are rare and two states are searched', async () => {
+    const { hf, done, check, pass } = await stageBacklog(5_000, 0, { waiting: 1, scheduled: 0.7 })
+    await done(hf.enqueue('reminder', null, { queue: LAST_QUEUE, delay: '7d' }))
+    const seen: boolean[] = []
+    for (let call = 0; call < 75; call += 1) {
+      await pass(15 * MINUTE)
+      seen.push((await check()).partial)
     }
-    expect(counts[0]).toBeLessThan(QUEUES.length)
-    expect(counts).toEqual(counts.toSorted((a, b) => a - b))
-    expect(counts.at(-1)).toBe(QUEUES.length)
+    expect(seen.filter((isPartial) => !isPartial).length).toBeGreaterThanOrEqual(2)
   })
 
-  it('keep a finding whose check has failed', async () => {
-    const { check, sleep, link } = await stageBacklog(300)
-    await check()
-    expect(ofKind(await check(), 'parent_failed')).toHaveLength(1)
-    link.before = (type) => type === 'job.replays' && Promise.reject(new Error('timed out'))
-    expect((await check()).partial).toBe(true)
-    // The next check ends after the first queue.
-    link.before = (type) => type === 'job.get' && sleep(6_000)
-    expect(ofKind(await check(), 'parent_failed')).toHaveLength(1)
+  it('keep a finding while the next search has not reached its job', async () => {
+    const { check, pass } = await stageBacklog(1_000)
+    const counts: number[] = []
+    for (let call = 0; call < 12; call += 1) {
+      counts.push(ofKind(await check(), 'parent_failed').length)
+      await pass(15 * MINUTE)
+    }
+    expect(counts.filter((count, index) => count !== counts[index - 1])).toEqual([0, 1])
   })
 
   it('take about 5 % of the time in a loop of concurrent findings() calls', async () => {

@@ -93,6 +93,23 @@ it.each([
   expect((await findingsAfter(6)).map(({ kind }) => kind)).toEqual(expected)
 })
 
+it('reports every queue whose backlog waits behind jobs that hang, although a heartbeat names only some', async () => {
+  const { hf, add, done, findingsAfter } = await stage()
+  const jobs = Array.from({ length: 30 }, (_, index) => defineJob(`task-${index}`, { queue: `tenant-${index}` }))
+  for (const job of jobs) await add(job)
+  await done(hf.worker({ handlers: jobs.map((job) => handle(job, forever)), concurrency: jobs.length }))
+  await findingsAfter(0.1)
+  for (const job of jobs) await add(job)
+  expect((await findingsAfter(6)).map(({ kind }) => kind)).toEqual(jobs.map(() => 'jobs_hanging'))
+})
+
+it('reports a job that hangs after a step five minutes after its start if a backlog waits behind it', async () => {
+  const { add, work, sleep, findingsAfter } = await stage()
+  const [{ id }] = await add(task, 2)
+  await work([handle(task, (_, ctx) => ctx.step('load', () => sleep(3)).then(forever))], 1)
+  expect(await findingsAfter(6)).toMatchObject([{ kind: 'jobs_hanging', jobId: id }])
+})
+
 it('reports a batch that hangs after five minutes if a backlog waits behind it', async () => {
   const { add, work, findingsAfter } = await stage()
   await add(task, 9)

@@ -1,30 +1,35 @@
 /** Finds the running jobs that have been without progress for much longer than is usual for them. */
 import type { StoredJob } from '../../../backends/protocol/index.ts'
-import { queueOf } from '../../../backends/shared/retention.ts'
 import { quantileIn } from '../../../core/series.ts'
-import { QUIET_MS, type QuietJob, REPORTED_MAX } from '../../../core/suspect-jobs.ts'
+import { QUIET_MS, type QuietJob } from '../../../core/suspect-jobs.ts'
 import { formatDuration, pluralize } from '../../explain/wording.ts'
-import { LONG_WAIT_MS, serves } from '../rules.ts'
+import { LONG_WAIT_MS } from '../rules.ts'
 import { type Evidence, OUTLIER_FACTOR, type StuckJob, stuck } from './evidence.ts'
+
+const SAMPLE_JOBS = 50
 
 export async function findHanging(jobs: readonly StoredJob[], evidence: Evidence): Promise<readonly StuckJob[]> {
   const reports = new Map(evidence.workers.map(({ id, isAlive, suspects }) => [id, isAlive ? suspects?.quiet : []]))
-  const found = jobs.map((job) => {
+  const running = jobs.filter(({ state }) => state === 'running')
+  const queues = [...new Set(running.map(({ queue }) => queue))]
+  const blocking = await Promise.all(queues.map((queue) => readBlockingJobs(queue, evidence)))
+  const blockingIds = new Set(blocking.flat().map(({ id }) => id))
+  const found = running.map((job) => {
+    if (blockingIds.has(job.id)) return reportBlocking(job, evidence)
     const quiet = reports.get(job.workerId ?? '')?.find(({ id }) => id === job.id)
-    return job.state === 'running' && quiet !== undefined ? judge(job, quiet, evidence) : []
+    return quiet === undefined ? [] : judge(job, quiet, evidence)
   })
   return (await Promise.all(found)).flat()
 }
 
+function reportBlocking(job: StoredJob, evidence: Evidence): readonly StuckJob[] {
+  const running = evidence.queues.find(({ queue }) => queue === job.queue)?.counts.running ?? 1
+  const text = `has run for ${formatDuration(runMs(job, evidence))} on ${job.workerId} without reporting progress, and may hang; the backlog waits behind ${pluralize(running, 'running job')}`
+  return stuck(job, 'jobs_hanging', text)
+}
+
 async function judge(job: StoredJob, { quietMs, paceMs }: QuietJob, evidence: Evidence): Promise<readonly StuckJob[]> {
   const attempts = await evidence.attemptsOfType(job, LONG_WAIT_MS)
-  // While a backlog stands still, it is enough that the job outlasts every recent attempt and has never reported.
-  const running = job.progress === null ? await countBlockingJobs(job.queue, evidence) : 0
-  const runMs = evidence.nowMs - (job.startedAt ?? evidence.nowMs)
-  if (running > 0 && runMs > (quantileIn(attempts, 'run', 1) ?? 0)) {
-    const text = `has run for ${formatDuration(runMs)} on ${job.workerId} without reporting progress, and may hang; the backlog waits behind ${pluralize(running, 'running job')}`
-    return stuck(job, 'jobs_hanging', text)
-  }
   const usualMs = quantileIn(attempts, 'run', 0.95) ?? (await evidence.longestCompleted(job, 'startedAt'))
   const report = (comparison: string): readonly StuckJob[] =>
     stuck(
@@ -40,15 +45,23 @@ async function judge(job: StoredJob, { quietMs, paceMs }: QuietJob, evidence: Ev
   return report(`such jobs usually finish within ${formatDuration(Math.max(usualMs, 1_000))}`)
 }
 
-/** The number of running jobs if all are quiet, while ready jobs wait and no attempt finishes. Otherwise 0. */
-async function countBlockingJobs(queue: string, evidence: Evidence): Promise<number> {
+const runMs = ({ startedAt }: StoredJob, { nowMs }: Evidence): number => nowMs - (startedAt ?? nowMs)
+
+/**
+ * The oldest running jobs of a queue whose backlog stands still, if each has outlasted the recent attempts of its type.
+ * A job with a timeout or with progress is expected to take long. The store names these jobs, because a heartbeat has
+ * room for only a few.
+ */
+export async function readBlockingJobs(queue: string, evidence: Evidence): Promise<readonly StoredJob[]> {
   const stats = evidence.queues.find((each) => each.queue === queue)
-  if (stats === undefined || stats.paused || (stats.oldestReadyMs ?? 0) < QUIET_MS) return 0
-  if ((await evidence.typesIn(queue, QUIET_MS)).length > 0) return 0
-  const reports = evidence.workers
-    .filter(serves(queue))
-    .map(({ isAlive, suspects }) => (isAlive && suspects?.quiet) || [])
-  const quiet = reports.flat().filter(({ id }) => queueOf(id) === queue)
-  const mayOmitJobs = reports.some(({ length }) => length >= REPORTED_MAX)
-  return mayOmitJobs || quiet.length >= stats.counts.running ? stats.counts.running : 0
+  if (stats === undefined || stats.paused || stats.counts.running === 0) return []
+  if ((stats.oldestReadyMs ?? 0) < QUIET_MS || (await evidence.typesIn(queue, QUIET_MS)).length > 0) return []
+  const running = (await evidence.runningIn(queue)).slice(0, SAMPLE_JOBS)
+  for (const job of running) {
+    const { leaseExpiresAt, timeoutMs, progress } = evidence.toRecord(job)
+    if ((leaseExpiresAt ?? 0) <= evidence.nowMs || timeoutMs !== null || progress != null) return []
+    const longestMs = quantileIn(await evidence.attemptsOfType(job, LONG_WAIT_MS), 'run', 1) ?? 0
+    if (runMs(job, evidence) <= Math.max(QUIET_MS, longestMs)) return []
+  }
+  return running
 }

@@ -6,11 +6,10 @@
 import type { BackendActor } from '../../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../../backends/protocol/index.ts'
-import { queueOf } from '../../../backends/shared/retention.ts'
 import type { JobId, JobState } from '../../../core/job.ts'
 import { STUCK_MS, typeKey } from '../../../core/suspect-jobs.ts'
-import { batchesOf, groupBy } from '../../../core/values/chunks.ts'
-import { isRecent, type ScanBudget } from '../scan-budget.ts'
+import { batchesOf } from '../../../core/values/chunks.ts'
+import type { ScanBudget } from '../scan-budget.ts'
 
 const PAGE_JOBS = 200
 /** A queue's page is often all of one type, so it has only this many jobs for each type that the queue has shown. */
@@ -30,7 +29,9 @@ class Search {
   #found = new Map<string, JobId>()
   /** The result of the last complete pass. It stands in for the types that the current pass has not reached. */
   #previous: ReadonlyMap<string, JobId> = new Map()
-  completedAt = Number.NEGATIVE_INFINITY
+  #completedAt = Number.NEGATIVE_INFINITY
+  /** True if a pass has ended in this round. A round lasts until every state has had a complete pass. */
+  isDoneForRound = false
 
   constructor(
     readonly state: JobState,
@@ -39,6 +40,10 @@ class Search {
 
   get isRunning(): boolean {
     return this.#cursors.size > 0
+  }
+
+  isRecent(nowMs: number): boolean {
+    return Math.abs(nowMs - this.#completedAt) < STUCK_MS
   }
 
   get scopes(): readonly Scope[] {
@@ -73,14 +78,16 @@ class Search {
       found.set(typeKey(job), job.id)
       listed.set(job.id, job)
     }
+    // The queues take turns, so that a check soon has the oldest job of each.
+    cursors.delete(queue)
     if (reply.cursor !== null && old.length === reply.jobs.length) {
       cursors.set(queue, reply.cursor)
       return old.length < limit ? 'short' : 'full'
     }
-    cursors.delete(queue)
     if (!this.isRunning) {
       this.#previous = found
-      this.completedAt = nowMs
+      this.#completedAt = nowMs
+      this.isDoneForRound = true
     }
     return 'last'
   }
@@ -88,14 +95,11 @@ class Search {
 
 const searches = new WeakMap<BackendActor, readonly Search[]>()
 
-/** True if the last check left old jobs unread that no recent search has covered. */
+/** True if the last check left old jobs unread that neither this round nor a recent search has covered. */
 export const hasUnfinishedSearch = (backend: BackendActor, nowMs: number): boolean =>
-  searches.get(backend)?.some((search) => search.isRunning && !isRecent(search, nowMs)) ?? false
+  searches.get(backend)?.some((search) => search.isRunning && !search.isDoneForRound && !search.isRecent(nowMs)) ?? false
 
-/** Returns the oldest jobs of the queues. A job from an earlier check may have changed its state. */
-export type OldestJobs = (queues: readonly string[]) => Promise<readonly StoredJob[]>
-
-export interface SearchRequest {
+interface SearchRequest {
   readonly backend: BackendActor
   readonly nowMs: number
   /** The states to search, each with the queues that may have an old job in it. */
@@ -111,27 +115,25 @@ interface Check extends SearchRequest {
   readonly listed: Map<JobId, StoredJob>
 }
 
-export async function searchOldestJobs(request: SearchRequest): Promise<OldestJobs> {
+/** A job that an earlier check has found may have changed its state. */
+export async function searchOldestJobs(request: SearchRequest): Promise<readonly StoredJob[]> {
   const { backend, queuesByState, budget } = request
   // This ends the searches of all other states, which would otherwise stay unfinished.
   const current = [...queuesByState.keys()].map(
     (state) => searches.get(backend)?.find((search) => search.state === state) ?? new Search(state, backend),
   )
   searches.set(backend, current)
+  if (current.every(({ isDoneForRound }) => isDoneForRound)) for (const search of current) search.isDoneForRound = false
   const listed = new Map<JobId, StoredJob>()
   const check = { ...request, listed }
   if (budget === null) await Promise.all(current.map((search) => searchOrdinary(search, check)))
   else await searchHuge(current, budget, check)
-  const idsByQueue = groupBy([...new Set(current.flatMap(({ ids }) => [...ids]))], queueOf)
-  return async (queues) => {
-    const ids = queues.flatMap((queue) => idsByQueue.get(queue) ?? [])
-    const earlierIds = ids.filter((id) => !listed.has(id))
-    return [...(await readJobs(earlierIds, backend)), ...ids.flatMap((id) => listed.get(id) ?? [])]
-  }
+  const earlierIds = current.flatMap(({ ids }) => [...ids]).filter((id) => !listed.has(id))
+  return [...(await readJobs(earlierIds, backend)), ...listed.values()]
 }
 
 async function searchOrdinary(search: Search, check: Check): Promise<void> {
-  const mustFinish = check.canWait && !isRecent(search, check.nowMs)
+  const mustFinish = check.canWait && !search.isRecent(check.nowMs)
   if (mustFinish || !search.isRunning) search.start(check.queuesByState.get(search.state) ?? [])
   const searchIn = async (scope: Scope): Promise<void> => {
     for (let pages = 0; mustFinish || pages < PAGES_MAX; pages += 1) {

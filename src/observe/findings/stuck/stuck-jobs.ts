@@ -7,18 +7,19 @@ import type { QueueStats, StoredJob } from '../../../backends/protocol/index.ts'
 import { queueOf } from '../../../backends/shared/retention.ts'
 import { isTerminal, type JobId, type JobState } from '../../../core/job.ts'
 import { STUCK_MS, typeKey } from '../../../core/suspect-jobs.ts'
-import { groupBy } from '../../../core/values/chunks.ts'
+import { batchesOf } from '../../../core/values/chunks.ts'
 import { listNames } from '../../explain/wording.ts'
 import type { Finding } from '../finding.ts'
+import { isHugeBacklog, ScanBudget, type ScanMode } from '../scan-budget.ts'
 import { findBlocked } from './blocked.ts'
 import { findCrashing } from './crashing.ts'
 import type { Evidence, StuckJob } from './evidence.ts'
 import { findFailedParents } from './failed-parents.ts'
 import { findFailingSteps, readBackoffs } from './failing-steps.ts'
 import { findFutileRetries } from './futile-retries.ts'
-import { findHanging } from './hanging.ts'
+import { findHanging, readBlockingJobs } from './hanging.ts'
 import { findLooping } from './looping.ts'
-import { type OldestJobs, readJobs, type SearchRequest, searchOldestJobs } from './oldest-jobs.ts'
+import { readJobs, searchOldestJobs } from './oldest-jobs.ts'
 import { findStarved } from './starved.ts'
 
 export const STUCK_KINDS: readonly Finding['kind'][] = [
@@ -46,6 +47,7 @@ const RULES = [
 const LISTED_STATES: readonly JobState[] = ['queued', 'scheduled', 'retry_wait', 'waiting']
 const SUSPECTS_PER_TYPE = 3
 const NAMES_SHOWN = 5
+const CONCURRENT_READS = 10
 
 export const hasUnfinishedJobs = ({ counts }: QueueStats): boolean =>
   counts.running > 0 || LISTED_STATES.some((state) => counts[state] > 0)
@@ -58,13 +60,21 @@ export async function judgeJobs(jobs: readonly StoredJob[], evidence: Evidence):
   return [...found.values()]
 }
 
-/** Finds the jobs to judge: the oldest of each type, and those that workers suspect. */
-export async function searchCandidates(
-  queues: readonly QueueStats[],
+/** Reports the queues whose backlog waits behind jobs that hang. No worker has to name those jobs. */
+export async function readStandstills(evidence: Evidence): Promise<readonly Finding[]> {
+  const jobs: StoredJob[] = []
+  for (const batch of batchesOf(evidence.queues, CONCURRENT_READS))
+    jobs.push(...(await Promise.all(batch.map(({ queue }) => readBlockingJobs(queue, evidence)))).flat())
+  return summarize(await findHanging(jobs, evidence))
+}
+
+/** Returns one finding per queue and kind. A job that a finding in `known` names is not reported again. */
+export async function readStuckJobs(
   evidence: Evidence,
-  limits: Pick<SearchRequest, 'budget' | 'canWait'>,
-): Promise<OldestJobs> {
-  const { backend, nowMs } = evidence
+  known: readonly Finding[],
+  { scanMode, canWait }: { readonly scanMode: ScanMode; readonly canWait: boolean },
+): Promise<readonly Finding[]> {
+  const { backend, nowMs, queues } = evidence
   const withOldJobs = (state: JobState): readonly string[] =>
     queues.flatMap(({ queue, counts, oldestReadyMs }) =>
       counts[state] > 0 && (state !== 'queued' || (oldestReadyMs ?? 0) >= STUCK_MS) ? queue : [],
@@ -74,25 +84,13 @@ export async function searchCandidates(
   const queuesByState = new Map(
     states.map((state) => [state, withOldJobs(state)] as const).filter(([, names]) => names.length > 0),
   )
-  const [oldestIn, backoffs] = await Promise.all([
-    searchOldestJobs({ backend, nowMs, queuesByState, ...limits }),
+  const budget = (await isHugeBacklog(queues, backend)) ? new ScanBudget(backend, scanMode) : null
+  const candidates = await Promise.all([
+    readJobs(suspectedIds(evidence), backend),
     queuesByState.has('scheduled') ? readBackoffs(evidence) : [],
+    searchOldestJobs({ backend, nowMs, queuesByState, budget, canWait }),
   ])
-  const suspects = groupBy(suspectedIds(evidence), queueOf)
-  return async (names) => {
-    const ids = names.flatMap((queue) => suspects.get(queue) ?? [])
-    const [suspected, oldest] = await Promise.all([readJobs(ids, backend), oldestIn(names)])
-    return [...suspected, ...backoffs.filter(({ queue }) => names.includes(queue)), ...oldest]
-  }
-}
-
-/** Returns one finding per queue and kind. A job that a finding in `known` names is not reported again. */
-export async function findStuckJobs(
-  candidates: readonly StoredJob[],
-  evidence: Evidence,
-  known: readonly Finding[],
-): Promise<readonly Finding[]> {
-  const jobs = new Map(candidates.map((job) => [job.id, job]))
+  const jobs = new Map(candidates.flat().map((job) => [job.id, job]))
   for (const { jobId = '' } of known) jobs.delete(jobId)
   const oldestFirst = [...jobs.values()].sort((a, b) => a.createdAt - b.createdAt)
   return summarize(await judgeJobs(oldestFirst, evidence)).filter(
