@@ -1,9 +1,9 @@
 /** The reads of `doctor`. `health()` must answer a probe quickly, but a person can wait for a slow store. */
 import type { Finding, FindingList } from '../observe/findings/finding.ts'
 import { withLimitFindings } from '../observe/findings/named-limits.ts'
-import { hasUnfinishedSearch } from '../observe/findings/stuck/oldest-jobs.ts'
 import type { ScanMode } from '../observe/findings/scan-budget.ts'
 import { clockSkewFindings, readStoreFindings } from '../observe/findings/store.ts'
+import { hasUnfinishedSearch } from '../observe/findings/stuck/oldest-jobs.ts'
 import { infosOf, type ListedWorker, seenAndLoadingWorkers } from '../worker/worker-list.ts'
 import type { Holdfast } from './client.ts'
 import { clientInternals } from './client-internals.ts'

@@ -3,7 +3,7 @@
  * add up that time.
  */
 import { type ConnectOptions, defineJob } from 'holdfast'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { checkFindings, readAllWorkers } from '../../support/port.ts'
 import { heartbeatOf } from '../../support/protocol.ts'
 import { stage } from './stage.ts'
@@ -198,6 +198,43 @@ describe('many old jobs', () => {
     expect(overview).not.toHaveProperty('pendingChecks')
     expect(ofKind(overview.verdicts, 'parent_failed')).toHaveLength(1)
   })
+})
+
+describe('a small store', () => {
+  async function stageSlowStore() {
+    const staged = await stage()
+    const { hf, link, process } = await staged.connect()
+    await staged.done(hf.enqueue('sync', null))
+    await hf.findings()
+    link.before = (type) => type === 'queue.stats' && staged.sleep(500)
+    const durationOf = async (run: () => Promise<unknown>) => {
+      const startedAt = process.monotonic()
+      return (await staged.done(run().then(() => process.monotonic()))) - startedAt
+    }
+    return { hf, link, durationOf }
+  }
+
+  it('is checked without a pause in a loop of findings() calls', async () => {
+    const { hf, durationOf } = await stageSlowStore()
+    const durations = new Set<number>()
+    for (let call = 0; call < 20; call += 1) durations.add(await durationOf(() => hf.findings()))
+    expect(durations.size).toBe(1)
+  })
+
+  it('is checked while an earlier check still waits for the store', async () => {
+    const { hf, link, durationOf } = await stageSlowStore()
+    const alone = await durationOf(() => hf.findings())
+    link.calls.length = 0
+    const earlier = hf.findings()
+    await vi.waitUntil(() => link.calls.includes('queue.stats'), { interval: 1 })
+    expect(await durationOf(() => Promise.all([earlier, hf.findings()]))).toBe(alone)
+  })
+})
+
+it('gives each of several concurrent callers a list of its own', async () => {
+  const { hf } = await stage()
+  const lists = await Promise.all([hf.findings(), hf.findings(), hf.findings()])
+  expect(new Set(lists).size).toBe(3)
 })
 
 it('returns a list that equals and serializes like a plain array', async () => {
