@@ -368,6 +368,11 @@ export interface ListQuery {
   readonly exceptTypes?: readonly string[]
   /** The store may skip the jobs of other queues, and its cursor does not name them. */
   readonly visibleQueues?: readonly string[]
+  /**
+   * For a caller that needs one old `queued` job of `queue`. A store that would have to scan for the oldest may return
+   * only a job that is next in line, if it was ready by this time.
+   */
+  readonly frontReadyBy?: number
 }
 
 export interface JobProtocol {

@@ -18,17 +18,20 @@ interface Backlog {
   /** False selects the delayed jobs and retries that were due by `dueBy`. Only a claim makes them `queued`. */
   readonly isQueued: boolean
   readonly dueBy: number
+  /** A `queued` job that was ready by this time may stand in for the oldest. */
+  readonly frontReadyBy?: number
 }
 
 /** Returns undefined if the search did not finish. */
 export async function readOldest(
-  { queue, type, isQueued, dueBy }: Backlog,
+  { queue, type, isQueued, dueBy, frontReadyBy }: Backlog,
   backend: BackendActor,
 ): Promise<StoredJob | null | undefined> {
   const states: ListQuery['states'] = isQueued ? ['queued'] : ['scheduled', 'retry_wait']
   const { timeLimitMs, pages } = SEARCH
   const limit = isQueued ? 1 : PAGE_JOBS
   let query: ListQuery = { queue, type, states, isOldestFirst: true, limit, timeLimitMs, cursor: null }
+  if (isQueued && frontReadyBy !== undefined) query = { ...query, frontReadyBy }
   for (let page = 0; page < pages; page += 1) {
     const { jobs, cursor } = await backend.ask('job.list', query)
     const job = jobs.find(({ runAt }) => isQueued || runAt <= dueBy)

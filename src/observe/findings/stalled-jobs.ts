@@ -109,8 +109,10 @@ async function examine(
   policies: Reply<'queue.policy'>,
 ): Promise<readonly Finding[]> {
   const { nowMs, workers } = workload
-  const { queue, counts } = suspect.stats
-  const oldest = await readOldest({ queue, type: suspect.type, isQueued: counts.queued > 0, dueBy: nowMs }, backend)
+  const { queue, counts, oldestReadyMs } = suspect.stats
+  const frontReadyBy = nowMs - Math.max(GRACE_MS, suspect.type === null ? (oldestReadyMs ?? 0) - GRACE_MS : 0)
+  const backlog = { queue, type: suspect.type, isQueued: counts.queued > 0, dueBy: nowMs, frontReadyBy }
+  const oldest = await readOldest(backlog, backend)
   if (oldest === undefined) return [notChecked('its oldest job in time', null, queue)]
   if (oldest === null || nowMs - oldest.runAt < GRACE_MS) return []
   const job = toRecord(oldest)

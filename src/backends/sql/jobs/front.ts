@@ -13,3 +13,17 @@ export function* readFront({ queue, types, limit }: Request<'queue.front'>): Pla
   const deferred = yield* read<Candidate>('parked_first', labels)
   return { jobs: [...ready, ...deferred].map(({ type, priority }) => ({ type, priority })) }
 }
+
+const PARKED_KEYS_MAX = 20
+
+/** The oldest of the jobs that lead a queue's ready jobs and its groups of parked jobs. Null matches every type. */
+export function* readOldestInFront(queue: string, type: string | null): Plan<Candidate | undefined> {
+  const ready = yield* read<Candidate>('ready_keys', [{ queue, limit: 1 }])
+  const keys =
+    type === null
+      ? yield* read<{ key: string }>('parked_keys', [{ queue, after: '', limit: PARKED_KEYS_MAX }])
+      : [{ key: typeLabel(type) }]
+  const groups = keys.map(({ key }) => ({ queue, key, limit: 1 }))
+  const parked = yield* read<Candidate>('parked_first', groups)
+  return [...ready, ...parked].filter((job) => type === null || job.type === type).sort((a, b) => a.seq - b.seq)[0]
+}

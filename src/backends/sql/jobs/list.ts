@@ -10,6 +10,7 @@ import { isTerminal, JOB_STATES, type JobState, TERMINAL_STATES } from '../../..
 import type { ListQuery, Reply, Request, StoredJob } from '../../protocol/index.ts'
 import { sequenceBefore } from '../../shared/cursor.ts'
 import { type Plan, type Row, read } from '../plan.ts'
+import { readOldestInFront } from './front.ts'
 import { type JobRow, readJob, writeObject } from './row.ts'
 
 /** The size of the first scan window, in sequence numbers. */
@@ -51,9 +52,20 @@ export function* list(query: Request<'job.list'>, clock: Pick<Clock, 'monotonic'
   if (query.sequenceHint !== undefined && (yield* read('archive_sequence_index', [{}])).length > 0)
     return toPage(query, yield* sequenceRows(query, { before, floor: 0, limit: query.limit + 1 }))
   const filter = yield* buildFilter(query)
+  const front = filter.candidateSeqs === null ? yield* frontRows(filter) : []
+  if (front.length > 0) return toPage(query, front)
   if (query.timeLimitMs !== undefined && isSlow(filter))
     return yield* listWithinBudget(filter, { before, endsAt: clock.monotonic() + query.timeLimitMs, clock })
   return toPage(query, yield* matchingRows(filter, { before, floor: 0, limit: query.limit + 1 }))
+}
+
+/** No index has a queue's jobs by age, so a scan for its oldest job passes the older jobs of all other queues. */
+function* frontRows(filter: Filter): Plan<readonly JobRow[]> {
+  const { queue, type, frontReadyBy } = filter.query
+  if (queue === null || frontReadyBy === undefined) return []
+  const job = yield* readOldestInFront(queue, type)
+  if (job === undefined || job.run_at > frontReadyBy) return []
+  return yield* liveRows({ ...filter, candidateSeqs: [job.seq] }, { before: MIRROR + 1, floor: 0, limit: 1 })
 }
 
 /** A row beyond the limit shows that there is a next page. */

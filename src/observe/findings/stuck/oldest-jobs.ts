@@ -97,7 +97,8 @@ const searches = new WeakMap<BackendActor, readonly Search[]>()
 
 /** True if the last check left old jobs unread that neither this round nor a recent search has covered. */
 export const hasUnfinishedSearch = (backend: BackendActor, nowMs: number): boolean =>
-  searches.get(backend)?.some((search) => search.isRunning && !search.isDoneForRound && !search.isRecent(nowMs)) ?? false
+  searches.get(backend)?.some((search) => search.isRunning && !search.isDoneForRound && !search.isRecent(nowMs)) ??
+  false
 
 interface SearchRequest {
   readonly backend: BackendActor

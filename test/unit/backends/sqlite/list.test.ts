@@ -126,3 +126,24 @@ test.each([{}, { states: ['completed', 'cancelled'] }, { type: 'send' }] as cons
     store.close()
   },
 )
+
+test.each([
+  ['without a scan if it was ready early enough', null, Number.MAX_SAFE_INTEGER, 'mail/0', false],
+  ['after a scan if it is too new', null, 0, 'mail/0', true],
+  ['after a scan if it has another type', 'rare', Number.MAX_SAFE_INTEGER, 'mail/7', true],
+])('finds an old job in the front of a long queue %s', (_, type, frontReadyBy, id, isScanned) => {
+  const store = filled()
+  const query = { queue: 'mail', states: ['queued'], isOldestFirst: true, limit: 1, timeLimitMs: 200 } as const
+  const { jobs, scannedCount } = store.call('job.list', { ...query, type, frontReadyBy, cursor: null })
+  expect([jobs.map((each) => each.id), scannedCount !== undefined]).toEqual([[id], isScanned])
+  store.close()
+})
+
+test.each([null, 'rare'])('finds an old job that claims have skipped without a scan, for the type %s', (type) => {
+  const store = filled()
+  store.call('job.ackAndClaim', { acks: [], claims: [{ ...claim({ limit: 20 }), types: ['send'] }], resend: false })
+  const query = { queue: 'mail', states: ['queued'], isOldestFirst: true, limit: 1, timeLimitMs: 200 } as const
+  const reply = store.call('job.list', { ...query, type, frontReadyBy: Number.MAX_SAFE_INTEGER, cursor: null })
+  expect([reply.jobs.map(({ id }) => id), reply.scannedCount]).toEqual([['mail/7'], undefined])
+  store.close()
+})
