@@ -44,8 +44,10 @@ function losesMany(recent: readonly SeriesBucket[]): boolean {
   const first = recent.findIndex((minute) => outcomeIn(sumBuckets([minute]), 'dlq') > 0)
   const loses = (minutes: readonly SeriesBucket[], atLeast: number): boolean =>
     outcomeIn(sumBuckets(minutes), 'dlq') >= atLeast && !mostlyCompletes(sumBuckets(minutes))
+  // The minute of the first dead letter can have many completions from before it.
   return (
-    loses(recent.slice(first), LOST_MIN.sinceFirst) || [-2, -3].some((at) => loses(recent.slice(at), LOST_MIN.lately))
+    [first, first + 1].some((at) => loses(recent.slice(at), LOST_MIN.sinceFirst)) ||
+    [-2, -3].some((at) => loses(recent.slice(at), LOST_MIN.lately))
   )
 }
 
@@ -64,5 +66,7 @@ export function isMild(minutes: readonly SeriesBucket[], pending: number, nowMs:
   // Failures that have only just begun have no usual rate yet.
   const isRising = minutes.length <= 2 || successRate(latest) < RISING_BELOW * successRate(hour)
   if (isRising) return mostlyCompletes(latest, pending)
-  return pending < completedIn(latest) || COMPLETED_PER_LOST * pending <= completedIn(hour)
+  // `latest` shrinks whenever a minute begins, which must not change the level.
+  const completedLately = Math.max(completedIn(latest), completedIn(sumBuckets(minutes.slice(-3, -1))))
+  return pending < completedLately || COMPLETED_PER_LOST * pending <= completedIn(hour)
 }

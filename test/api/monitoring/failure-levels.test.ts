@@ -9,8 +9,8 @@ const fail = (): never => {
   throw new Error('unavailable')
 }
 
-/** Job `n` is due in minute `n / PER_MINUTE`. Returns the level of `failing` after each minute. */
-async function levels(minutes: number, options: object, run, queueOf = (_n: number) => 'default') {
+/** Job `n` is due in minute `n / PER_MINUTE`. Returns the level of `failing` after each interval. */
+async function levels(minutes: number, options: object, run, queueOf = (_n: number) => 'default', everyMs = MINUTE) {
   const { hf, connect, add, done, pass } = await stage()
   const job = defineJob('webhook', options)
   const length = minutes * PER_MINUTE
@@ -18,8 +18,8 @@ async function levels(minutes: number, options: object, run, queueOf = (_n: numb
   const queues = [...new Set(Array.from({ length }, (_, n) => queueOf(n)))]
   await done((await connect()).hf.worker({ queues, handlers: [handle(job, run)] }))
   const seen: string[] = []
-  for (let minute = 0; minute < minutes; minute += 1) {
-    await pass(MINUTE)
+  for (let ms = 0; ms < minutes * MINUTE; ms += everyMs) {
+    await pass(everyMs)
     seen.push((await hf.findings()).find(({ kind }) => kind === 'failing')?.level ?? 'none')
   }
   return seen
@@ -36,6 +36,12 @@ it('only warns while one job in ten is dead-lettered after quick retries', async
 it('only warns of a steady number of long retries', async () => {
   const seen = await levels(40, { retry: retry.fixed(12, '2m') }, (n) => n % 10 === 9 && fail())
   expect(distinct(seen.slice(30))).toEqual(['warn'])
+})
+
+it('keeps warning of a steady number of retries when a new minute begins', async () => {
+  const run = (n, { attempt }) => (n % 20 === 19 ? Promise.reject(new PermanentError('no')) : attempt < 3 && fail())
+  const seen = await levels(6, { retry: retry.fixed(3, '45s') }, run, undefined, MINUTE / 3)
+  expect(distinct(seen.slice(12))).toEqual(['warn'])
 })
 
 it('only warns of flaky attempts in many small queues', async () => {
@@ -69,6 +75,12 @@ it('turns red within a minute if an unreliable service starts to reject 30% of t
   const run = (n, { attempt }) =>
     from(12, n) && n % 10 < 3 ? Promise.reject(new PermanentError('no')) : attempt < 3 && fail()
   expect((await levels(13, { retry: retry.fixed(9, '1s') }, run)).slice(11)).toEqual(['warn', 'bad'])
+})
+
+it('turns red within a minute if the rejections of 30% of the jobs start at the end of a minute', async () => {
+  const run = (n, { attempt }) =>
+    n >= 5 * PER_MINUTE - 2 && n % 10 >= 7 ? Promise.reject(new PermanentError('no')) : attempt < 3 && fail()
+  expect((await levels(6, { retry: retry.fixed(9, '1s') }, run)).slice(4)).toEqual(['warn', 'bad'])
 })
 
 it.each([
