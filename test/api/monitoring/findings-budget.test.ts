@@ -3,7 +3,7 @@
  * add up that time.
  */
 import { type ConnectOptions, defineJob } from 'holdfast'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { checkFindings, readAllWorkers } from '../../support/port.ts'
 import { heartbeatOf } from '../../support/protocol.ts'
 import { stage } from './stage.ts'
@@ -224,9 +224,15 @@ describe('a small store', () => {
   it('is checked while an earlier check still waits for the store', async () => {
     const { hf, link, durationOf } = await stageSlowStore()
     const alone = await durationOf(() => hf.findings())
-    link.calls.length = 0
+    const { before } = link
+    const hasStarted = new Promise((resolve) => {
+      link.before = (type, request) => {
+        resolve(type)
+        return before(type, request)
+      }
+    })
     const earlier = hf.findings()
-    await vi.waitUntil(() => link.calls.includes('queue.stats'), { interval: 1 })
+    await hasStarted
     expect(await durationOf(() => Promise.all([earlier, hf.findings()]))).toBe(alone)
   })
 })
