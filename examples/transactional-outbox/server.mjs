@@ -23,7 +23,7 @@ const shop = await openShop(url, hf)
 // The worker runs in this process, but it could run in any process that connects to the same URL.
 const worker = await hf.worker({ handlers: [handle(confirmation, sendMail)], queues: ['mail'] })
 
-/** Pass `ctx.jobId` to a real provider as the idempotency key, because a job can run again after a crash. */
+/** Pass the order's id to a real provider as the idempotency key, because a job can run again. */
 async function sendMail({ customer, order, item, count }) {
   console.log(`mail to ${customer}: thank you for order ${order}, ${count} × ${item}`)
 }

@@ -35,7 +35,7 @@ export interface JobLogger {
 
 /** The second argument of a handler. It is the same for inline handlers and handlers in threads. */
 export interface JobContext<Context = AppContext> extends LaneAlias, StepContext {
-  /** The id of the job. */
+  /** The id of the job. It is the same in every attempt, but a redrive or a replay is a job with a new id. */
   readonly jobId: JobId
   /** The job type. */
   readonly type: string

@@ -110,8 +110,8 @@ export interface Explanation extends LaneAlias {
   /** The id of the job that this job is a replay of, or null. */
   readonly replayOf: JobId | null
   /**
-   * The job that replayed this dead letter. Set only if the replay is still stored and was created with the `once`
-   * option, which the dashboard and the CLI use.
+   * The job that replayed this dead letter. Set only if the replay is still stored and was created by a redrive or
+   * with the `once` option, which the dashboard and the CLI use.
    */
   readonly replayedAs?: JobRelative
   /** True for an open dead letter that a redrive continues by itself. Absent if a caller or a machine gets its failure. */

@@ -70,7 +70,7 @@ function recovery(job: JobRecord, { steps, hookJob, caller, failureOwner }: Expl
     passed !== undefined &&
       `The step '${passed}' stays failed, because the job continued after it. If no later step has replaced it or undone earlier work, a replay can try it again (${resume}).`,
     steps?.fatal != null &&
-      `To repeat the step '${steps.fatal.name}' and all later steps with new idempotency keys, replay from it instead (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}).`,
+      `To repeat the step '${steps.fatal.name}' and all later steps with new idempotency keys, replay from it instead (holdfast replay ${id} --from-step ${shellWord(steps.fatal.name)}). If the step failed after it took effect, a new key repeats that effect.`,
   ]
     .filter(Boolean)
     .join(' ')
