@@ -115,19 +115,22 @@ export async function locateScans(session: RedisSession, scans: readonly QueueSc
   const script = session.scripts.queue_newest
   const queuesPerCall = session.servers.facts().isCluster ? 1 : QUEUES_PER_CALL
   const unlocated = scans.filter(({ isLocated }) => !isLocated)
-  const calls = chunksOf(unlocated, queuesPerCall).map(async (chunk) => {
+  const locate = async (chunk: readonly QueueScan[]): Promise<void> => {
     const keys = chunk.flatMap(({ queue }) => script.repeatedKeys.map((role) => session.keys(queue).key(role)))
     const times = chunk.map(({ createdBy }) => Math.min(createdBy + 1, Number.MAX_SAFE_INTEGER))
     const reply = await session.servers.run(script, keys, [filter.sources, filter.order, ...times])
     const newestJobs = listOf(reply).map(numberOf)
-    for (const [index, scan] of chunk.entries()) {
+    // The script stops early if the jobs are large.
+    const searchedCount = newestJobs.length / 2
+    for (const [index, scan] of chunk.slice(0, searchedCount).entries()) {
       const [sequence = 0, createdBy = 0] = newestJobs.slice(index * 2, index * 2 + 2)
       scan.before = sequence === 0 ? 0 : sequence + 1
       scan.createdBy = createdBy
       scan.isLocated = true
     }
-  })
-  await Promise.all(calls)
+    if (searchedCount < chunk.length) await locate(chunk.slice(searchedCount))
+  }
+  await Promise.all(chunksOf(unlocated, queuesPerCall).map(locate))
 }
 
 export interface ScanRequest extends Filter {

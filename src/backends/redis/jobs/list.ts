@@ -5,6 +5,7 @@
  */
 
 import type { Clock } from '../../../core/clock.ts'
+import { chunksOf } from '../../../core/values/chunks.ts'
 import { Source } from '../../../lua/key-map/codes.ts'
 import type { Reply, Request, StoredJob } from '../../protocol/index.ts'
 import type { RedisSession } from '../session.ts'
@@ -21,7 +22,7 @@ import {
   openScans,
   type QueueScan,
 } from './list-queue.ts'
-import { readJobs } from './read.ts'
+import { type JobView, readJobs } from './read.ts'
 
 export interface ListContext {
   readonly session: RedisSession
@@ -30,6 +31,8 @@ export interface ListContext {
 
 /** Redis must copy a job's input to read the job. A call stops at this total, so that it stays within its deadline. */
 const CALL_BYTES_MAX = 64 * 1024 * 1024
+/** Redis runs scripts that arrive together without serving another client, so they share this many bytes. */
+const ROUND_BYTES_MAX = 4 * 1024 * 1024
 
 export async function listJobs(
   { session, clock }: ListContext,
@@ -73,7 +76,10 @@ async function readPicked(
   { states }: Request<'job.list'>,
 ): Promise<readonly StoredJob[]> {
   const sizes = new Map(picked.map(({ id, bytes }) => [id, bytes]))
-  const views = await readJobs(session, [...sizes.keys()], 'plain', { sizeOf: (id) => sizes.get(id) ?? 0 })
+  const sizeOf = (id: string): number => sizes.get(id) ?? 0
+  const views: (JobView | null)[] = []
+  for (const ids of chunksOf([...sizes.keys()], sizeOf, { size: ROUND_BYTES_MAX }))
+    views.push(...(await readJobs(session, ids, 'plain', { sizeOf })))
   return views.flatMap((view) =>
     view === null || states?.includes(view.job.state) === false ? [] : { ...view.job, payload: '', output: null },
   )

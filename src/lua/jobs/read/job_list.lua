@@ -140,35 +140,24 @@ local function matches_filters(job, definition)
   return wants_state(read_states.state_of_member(Delayed.member(sequence, priority, job.id)))
 end
 
--- Reads the definitions of the next jobs to scan. Their sizes are unknown, so the first read takes only 4. Each later
--- read takes as many as fill a quarter of BYTES_MAX at the average size so far, and at most 25.
-local function read_next_definitions(page, jobs)
-  local ids, count = {}, 4
-  if page.scanned > 0 then count = math.ceil(math.min(25, BYTES_MAX / 4 * page.scanned / (page.bytes + 1))) end
-  for index = page.scanned + 1, math.min(page.scanned + count, #jobs) do
-    ids[#ids + 1] = jobs[index].id
-  end
-  return redis.call('HMGET', Key.definitions, unpack(ids))
-end
-
 -- Adds the matching jobs to the page. Returns the `before` of the next page, or 0 if no job remains.
 local function fill_page(page, jobs)
   while page.scanned < #jobs and page.bytes < BYTES_MAX do
-    for _, definition in ipairs(read_next_definitions(page, jobs)) do
-      local job = jobs[page.scanned + 1]
-      local created_at = definition and tonumber(Definition.created(definition))
-      if created_at then
-        page.last_created_at = newest_first.mirror_time(created_at)
-        -- This job is not consumed. `before` is exclusive, so adding 1 makes the next page start with it.
-        if page.last_created_at < since then return job.sequence + 1 end
-      end
-      page.scanned, page.bytes = page.scanned + 1, page.bytes + #(definition or '')
-      if definition and matches_filters(job, definition) then
-        local row = #page.ids + 1
-        page.ids[row], page.sequences[row] = job.id, job.sequence
-        page.times[row], page.sizes[row] = page.last_created_at, #definition
-        if row == limit then return job.sequence end
-      end
+    local job = jobs[page.scanned + 1]
+    -- Any definition can have megabytes, whatever the size of the previous ones, so each is read separately.
+    local definition = redis.call('HGET', Key.definitions, job.id)
+    local created_at = definition and tonumber(Definition.created(definition))
+    if created_at then
+      page.last_created_at = newest_first.mirror_time(created_at)
+      -- This job is not consumed. `before` is exclusive, so adding 1 makes the next page start with it.
+      if page.last_created_at < since then return job.sequence + 1 end
+    end
+    page.scanned, page.bytes = page.scanned + 1, page.bytes + #(definition or '')
+    if definition and matches_filters(job, definition) then
+      local row = #page.ids + 1
+      page.ids[row], page.sequences[row] = job.id, job.sequence
+      page.times[row], page.sizes[row] = page.last_created_at, #definition
+      if row == limit then return job.sequence end
     end
   end
   local is_exhausted = #jobs < scan_max and page.scanned == #jobs

@@ -13,7 +13,7 @@ local checkpoint_headers = require('steps/checkpoint_headers')
 
 bytes_max = tonumber(bytes_max) or math.huge
 -- Redis serves no other client meanwhile, so the script stops after this much. The caller asks again for the rest.
-local bytes_left = 8 * 1024 * 1024
+local bytes_left = 1024 * 1024
 
 -- Returns the job's attempts in order, and how many were ever written to the ring. The first attempts share one field.
 -- Later ones go to a ring of fields, in which the newest overwrites the oldest (see `History`).

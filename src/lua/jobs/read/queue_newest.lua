@@ -8,13 +8,15 @@
 --!   order    `newest`, or `oldest` to mirror all sequences and times (see newest_first.lua)
 --! args per queue:
 --!   created_before
---! returns: per queue, the sequence and creation time of that job, or 0 and 0
+--! returns: per queue that was searched, the sequence and creation time of that job, or 0 and 0
 --! flags: no-writes
 
 local bulk = require('lib/bulk')
 local newest_first = require('jobs/read/newest_first')
 
 local KEYS_PER_QUEUE = 8
+-- Definitions include their payloads, so the script starts no further queue after this much. The caller asks again.
+local bytes_left = 1024 * 1024
 
 -- Returns the creation time from a definition or from an entry of `Key.fifo`, which both start with it.
 local function leading_time(text)
@@ -23,7 +25,9 @@ local function leading_time(text)
 end
 
 local function created_at(definitions, id)
-  return leading_time(redis.call('HGET', definitions, id) or '')
+  local definition = redis.call('HGET', definitions, id) or ''
+  bytes_left = bytes_left - #definition
+  return leading_time(definition)
 end
 
 -- Searches `count` jobs in arrival order, where `time_of(index)` is a job's creation time. Returns the index of the
@@ -97,5 +101,6 @@ local reply = {}
 for index = 1, #KEYS / KEYS_PER_QUEUE do
   local first_key = (index - 1) * KEYS_PER_QUEUE + 1
   bulk.add_pair(reply, newest_in_queue(first_key, tonumber(ARGV[args_read + index])))
+  if bytes_left <= 0 then break end
 end
 return reply
