@@ -27,10 +27,25 @@ groups:
           summary: "At least one process cannot reach the {{ $labels.store }} store of {{ $labels.hf_namespace }}"
           runbook: "docs/operations/runbooks.md#holdfaststoreunavailable"
 
-      # Queues whose jobs wait on purpose. `other` stands for many queues, of which only one may be paused.
+      # The store's gauges have been missing for at most 5 minutes. Alerts that already fire stay open meanwhile, so
+      # that they do not notify again. Unlike `keep_firing_for`, this does not delay their end after a repair.
+      - record: holdfast:scrape_gap
+        expr: |
+          max by (namespace, hf_namespace) (last_over_time(holdfast_workers{state="live"}[5m]))
+          unless on (namespace, hf_namespace) holdfast_workers
+
+      # Queues whose jobs wait on purpose. Beyond 200 queues, `other` stands for many, of which only one may be paused.
+      # Its oldest ready job leaves out the intended waits.
       - record: holdfast:queue_waits_as_intended
         expr: |
-          max by (namespace, hf_namespace, queue) (holdfast_queue_paused{queue!="other"}) == 1
+          max by (namespace, hf_namespace, queue) (holdfast_queue_paused) == 1
+          unless on (namespace, hf_namespace, queue) (
+            holdfast_queue_paused{queue="other"}
+            and on (namespace, hf_namespace, instance)
+              count by (namespace, hf_namespace, instance) (holdfast_queue_paused) > 200
+          )
+          or max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds{queue="other"}) == 0
+          and on (namespace, hf_namespace, queue) holdfast_queue_jobs{state="queued"} > 0
           or max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
             <= max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
 
@@ -41,6 +56,8 @@ groups:
             holdfast_queue_jobs{state="queued"} > 0
             unless on (namespace, hf_namespace, queue) holdfast:queue_waits_as_intended
           )
+          or holdfast:scrape_gap
+          and on (namespace, hf_namespace) ALERTS{alertname="HoldfastNoWorker",alertstate="firing"}
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -71,6 +88,9 @@ groups:
             or 300 + 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
           )
           unless on (namespace, hf_namespace, queue) holdfast:queue_wait_explained
+          or max by (namespace, hf_namespace, queue) (last_over_time(holdfast_queue_oldest_ready_seconds[5m]))
+          and on (namespace, hf_namespace) holdfast:scrape_gap
+          and on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastJobsWait",alertstate="firing"}
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -90,8 +110,25 @@ groups:
           summary: "The backlog of {{ $labels.queue }} is growing: {{ $value }} jobs are ready"
           runbook: "docs/operations/runbooks.md#holdfastbackloggrows"
 
+      # A queue that has disappeared ends at 0. The series without a queue shows that the store was counted.
+      - record: holdfast:dead_letters
+        expr: |
+          max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"} or 0 * holdfast_workers)
+          or 0 * (holdfast:dead_letters > 0) and on (namespace, hf_namespace) holdfast_workers
+
+      # Queues with more dead letters than at the previous count. A queue starts from 0 only if that count exists.
+      - record: holdfast:dead_letters_rose
+        expr: |
+          holdfast:dead_letters > (
+            last_over_time(holdfast:dead_letters[1d] offset 1s)
+            or 0 * holdfast:dead_letters
+            and on (namespace, hf_namespace) last_over_time(holdfast:dead_letters{queue=""}[1d] offset 1s)
+          )
+
       # New dead letters raise the alert, and it resolves as soon as none is open. Comparing only the open ones over
       # time would miss a replay that fails again. Lost jobs are worse than failed attempts, so no warning hides them.
+      # The counter shows new ones while retention or the limit of the count keeps the gauge flat. The gauge shows
+      # those of processes that are not scraped.
       - alert: HoldfastDeadLetters
         expr: |
           max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
@@ -99,14 +136,14 @@ groups:
             max by (namespace, hf_namespace, queue) (holdfast_queue_replayed_jobs)
             or 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
           ) > 0
-          and
-          max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
-          > (
-            max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"} offset 15m)
-            or 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="dlq"})
+          and on (namespace, hf_namespace, queue) (
+            last_over_time(holdfast:dead_letters_rose[15m]) or increase(holdfast_dead_letters_total[15m]) > 0
           )
           unless on (namespace, hf_namespace, queue)
             max_over_time(ALERTS{alertname="HoldfastFinding",alertstate="firing",kind="failing",level="bad"}[15m])
+          or last_over_time(holdfast:dead_letters[5m])
+          and on (namespace, hf_namespace) holdfast:scrape_gap
+          and on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastDeadLetters",alertstate="firing"}
         labels: { severity: warning, kind: failing }
         annotations:
           summary: "{{ $labels.queue }} has new dead letters ({{ $value }} open)"
@@ -244,6 +281,11 @@ groups:
               max_over_time(holdfast_findings{kind="store_unchecked",level="bad"}[1d])
               unless on (namespace, hf_namespace) holdfast_findings
               and on () holdfast_store_up
+            )
+            or (
+              holdfast:findings and on (namespace, hf_namespace) holdfast:scrape_gap
+              and on (namespace, hf_namespace, kind, queue) ALERTS{alertname="HoldfastFinding",alertstate="firing"}
+              unless on (namespace, hf_namespace) holdfast_findings
             )
           )
 

@@ -5,7 +5,7 @@
  */
 import { BUCKETS_S, type Labels, type Sample } from './metric-list.ts'
 
-const NAMES_MAX = 200
+export const NAMES_MAX = 200
 /** The number of additional queues that get a series with the type `other`. */
 const MORE_QUEUES = 25
 /** Series that are only declared may use this share of the names, so that idle job types leave room for active ones. */

@@ -10,7 +10,7 @@ import type { TopicInfo } from '../../definitions/topic.ts'
 import type { ReadBudget } from '../read-budget.ts'
 import type { DemandInput, KeyReading } from './demand.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
-import { Counts, Series } from './series.ts'
+import { Counts, NAMES_MAX, Series } from './series.ts'
 
 /** A store that has to count jobs one by one stops at this number. */
 const COUNT_MAX = 100_000
@@ -127,9 +127,10 @@ async function readSamples(source: StoreSource): Promise<DemandInput & { readonl
   const keys = await budget.spend(() => source.keys(longestQueues(queues, topics)), ROUND_TRIPS).catch(() => null)
   // Without the expected waits, the alerts would fire for jobs that wait as intended.
   const policies = keys?.policies ?? (await source.keys([]).catch(() => null))?.policies ?? []
+  const expectedWaits = new Map(policies.map(({ queue, expectedWaitMs }) => [queue, expectedWaitMs]))
   const samples = new Map([
-    ...queueSamples(queues),
-    ...expectedWaitSamples(queues, policies),
+    ...queueSamples(queues, expectedWaits),
+    ...expectedWaitSamples(queues, expectedWaits),
     ...(keys === null ? [] : blockedKeySamples(queues, keys)),
     ...workerSamples(workers),
     ...topicSamples(topics),
@@ -139,13 +140,14 @@ async function readSamples(source: StoreSource): Promise<DemandInput & { readonl
 }
 
 type NamedSamples = readonly (readonly [MetricName, readonly Sample[]])[]
+type ExpectedWaits = ReadonlyMap<string, QueuePolicy['expectedWaitMs']>
 
-function queueSamples(queues: readonly QueueStats[]): NamedSamples {
+function queueSamples(queues: readonly QueueStats[], expectedWaits: ExpectedWaits): NamedSamples {
   const jobs = new Counts(['queue', 'state'])
   const oldest = new Counts(['queue'])
   const paused = new Counts(['queue'])
   const replayedJobs = new Counts(['queue'])
-  for (const { queue, counts, due, replayed = 0, oldestReadyMs, paused: isPaused } of queues) {
+  for (const [index, { queue, counts, due, replayed = 0, oldestReadyMs, paused: isPaused }] of queues.entries()) {
     for (const state of JOB_STATES) jobs.at(queue, state).value += counts[state]
     // Without a worker, nothing moves due jobs to `queued`. Alerts and autoscalers must see them anyway.
     for (const state of ['scheduled', 'retry_wait'] as const) {
@@ -154,7 +156,10 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
       jobs.at(queue, 'queued').value += count
     }
     replayedJobs.at(queue).value += replayed
-    oldest.at(queue).raise((oldestReadyMs ?? 0) / 1_000)
+    const waitMs = oldestReadyMs ?? 0
+    const isIntended = isPaused || waitMs <= (expectedWaits.get(queue) ?? 0)
+    // An alert cannot apply the pause or expected wait of a queue that is grouped under `other`.
+    oldest.at(queue).raise(isIntended && index >= NAMES_MAX ? 0 : waitMs / 1_000)
     paused.at(queue).raise(isPaused ? 1 : 0)
   }
   return [
@@ -169,13 +174,12 @@ function queueSamples(queues: readonly QueueStats[]): NamedSamples {
 }
 
 /** The series `other` has an expected wait only if all of its queues have one, and then has the shortest. */
-function expectedWaitSamples(queues: readonly QueueStats[], policies: readonly QueuePolicy[]): NamedSamples {
-  const waitMsOf = new Map(policies.map(({ queue, expectedWaitMs }) => [queue, expectedWaitMs]))
+function expectedWaitSamples(queues: readonly QueueStats[], expectedWaits: ExpectedWaits): NamedSamples {
   // Every queue takes part, so that the same queues are grouped as in the other gauges.
   const waits = new Series(['queue'], () => ({ ms: Number.POSITIVE_INFINITY }))
   for (const { queue } of queues) {
     const wait = waits.at(queue)
-    wait.ms = Math.min(wait.ms, waitMsOf.get(queue) ?? 0)
+    wait.ms = Math.min(wait.ms, expectedWaits.get(queue) ?? 0)
   }
   const samples = waits.samples(({ ms }, labels) => (ms > 0 ? [{ labels, value: ms / 1_000 }] : []))
   return [['holdfast_queue_expected_wait_seconds', samples]]

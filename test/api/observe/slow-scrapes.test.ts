@@ -110,3 +110,14 @@ it('gives the series other an expected wait only if all of its queues have one',
   await done(hf.setPolicy('z', { expectedWait: '1h' }))
   expect(valueIn(await scrapeAfter(MINUTE), EXPECTED_WAIT, { queue: 'other' })).toBe(3_600)
 })
+
+it('leaves intended waits out of the oldest ready job only for the series other', async () => {
+  const { hf, done, scrapeAfter } = await stage(200)
+  for (const queue of ['y', 'z']) await done(hf.enqueue('task', null, { queue }))
+  for (const queue of ['queue99', 'y']) await done(hf.pause(queue))
+  for (const queue of ['queue98', 'z']) await done(hf.setPolicy(queue, { expectedWait: '90s' }))
+  const oldestIn = (text: string) =>
+    ['queue98', 'queue99', 'other'].map((queue) => valueIn(text, 'holdfast_queue_oldest_ready_seconds', { queue }))
+  expect(oldestIn(await scrapeAfter(MINUTE))).toEqual([60, 60, 0])
+  expect(oldestIn(await scrapeAfter(MINUTE))).toEqual([120, 120, 120])
+})

@@ -158,6 +158,33 @@ describe('a queue without a worker', () => {
   })
 })
 
+describe('the queues beyond the first 200', () => {
+  async function stageQueues() {
+    const scene = await stage()
+    const { hf, done } = scene
+    const jobs = Array.from({ length: 200 }, (_, n) => defineJob('later', { queue: `customer${n}` }))
+    await done(hf.enqueueMany(jobs.map((job) => ({ job, input: null, options: { delay: '1d' } }))))
+    await done(hf.setPolicy('reports', { expectedWait: '6h' }))
+    await done(hf.pause('mail'))
+    for (const queue of ['mail', 'reports']) await done(hf.enqueue(report, null, { queue }))
+    return scene
+  }
+
+  it('page nobody while they are paused or within their expected wait', async () => {
+    const { run, expectAlerts } = await stageQueues()
+    await run(12)
+    await expectAlerts({ plain: [] })
+  })
+
+  it('page for a missing worker although another of them is paused', async () => {
+    const { work, run, expectAlerts } = await stageQueues()
+    await run(4, [JOBS[0]])
+    await work(handle(JOBS[0], () => {}))
+    await run(2)
+    await expectAlerts({ plain: [critical('NoWorker')] })
+  })
+})
+
 describe('an outage of a service that a handler calls', () => {
   async function stageFailures(job, call = (_ctx, send) => send()) {
     const scene = await stage()
