@@ -49,12 +49,10 @@ function createStoringLogger(child: Logger, options: StoreOptions): JobLogger {
   // A copy has the other members of the logger. Inheriting them would make V8 build new object shapes for every job.
   const log = Object.assign(Object.create(Object.getPrototypeOf(child)), child)
   for (const level of LOG_LEVELS) log[level] = method(level)
-  // Assigned straight to a property, the function would start in V8's old generation, and keep the whole job alive.
-  const createChild = (extra: unknown, ...rest: []): JobLogger => {
+  log.child = (extra: unknown, ...rest: []): JobLogger => {
     const fields = loggedFields(extra)
     return createStoringLogger(child.child(fields, ...rest), { ...options, bindings: { ...bindings, ...fields } })
   }
-  log.child = createChild
   return log
 }
 

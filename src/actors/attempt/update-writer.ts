@@ -30,8 +30,7 @@ export interface UpdateWriterOptions extends ActorServices {
 
 export class UpdateWriter implements UpdateOwner {
   readonly maxLogLines: number
-  private changedBuffers = new Set<AttemptUpdates>()
-  private addedSinceRenewal = 0
+  private readonly changedBuffers = new Set<AttemptUpdates>()
   /** Buffers whose write is being retried alone. Their newer updates wait for it. */
   private readonly retrying = new Set<AttemptUpdates>()
   private timer: TimerHandle = null
@@ -58,7 +57,6 @@ export class UpdateWriter implements UpdateOwner {
     if (!this.changedBuffers.has(updates)) {
       updates.changedAt = this.options.clock.monotonic()
       this.changedBuffers.add(updates)
-      this.addedSinceRenewal += 1
     }
     if (updates.isUrgent) this.writeSoon()
     else this.armTimer()
@@ -120,7 +118,6 @@ export class UpdateWriter implements UpdateOwner {
   private write(): void {
     if (this.isWriting || this.linger.shouldWait(this.lingerMs())) return
     const now = this.options.clock.monotonic()
-    this.renewSet()
     const buffers: AttemptUpdates[] = []
     const batch: Update[] = []
     let bytes = 0
@@ -157,14 +154,6 @@ export class UpdateWriter implements UpdateOwner {
       ({ ackResults }) => this.onWritten(buffers, batch, ackResults),
       (error: HoldfastError) => this.onWriteFailed(buffers, batch, error),
     )
-  }
-
-  /** An old `Set` keeps the jobs that have left it alive. `InFlightSet` explains why, but it has no order. */
-  private renewSet(): void {
-    // This limits the cost to one copied member per addition.
-    if (this.addedSinceRenewal < this.changedBuffers.size) return
-    this.addedSinceRenewal = 0
-    this.changedBuffers = new Set(this.changedBuffers)
   }
 
   private onWritten(buffers: readonly AttemptUpdates[], batch: readonly Update[], results: readonly AckResult[]): void {

@@ -7,22 +7,7 @@ import type { Writable } from 'node:stream'
 import { Command, type Redis } from 'ioredis'
 import type { RedisArgument, RedisReply } from './servers.ts'
 
-/**
- * V8 allocates a function in the old generation if it is assigned straight to a property, as the driver's `reject` is.
- * That function would keep every command and its reply alive until the next full collection.
- */
-class ShortLivedCommand extends Command {}
-// `initPromise` is private to the driver. A driver that does not call it creates the promise in its own way.
-Object.assign(ShortLivedCommand.prototype, {
-  initPromise(this: Command): void {
-    this.promise = new Promise((resolve, reject) => {
-      this.resolve = resolve
-      this.reject = reject
-    })
-  },
-})
-
-class TextCommand extends ShortLivedCommand {
+class TextCommand extends Command {
   private readonly text: string
 
   constructor(name: string, args: readonly (string | number)[]) {
@@ -35,7 +20,7 @@ class TextCommand extends ShortLivedCommand {
   }
 }
 
-class BinaryCommand extends ShortLivedCommand {
+class BinaryCommand extends Command {
   readonly #values: readonly RedisArgument[]
 
   constructor(name: string, args: readonly RedisArgument[]) {

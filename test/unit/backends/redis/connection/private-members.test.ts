@@ -60,14 +60,6 @@ test.each(['toWritable', 'promise'])('uses the public call if a command has no %
   expect(redis.sendCommand).not.toHaveBeenCalled()
 })
 
-test('the driver calls initPromise, which a command replaces', () => {
-  const initPromise = vi.spyOn(Command.prototype as unknown as { initPromise(): void }, 'initPromise')
-  onTestFinished(() => initPromise.mockRestore())
-  expect(commandOf('PING', []).promise).toBeInstanceOf(Promise)
-  expect(new Command('PING').promise).toBeInstanceOf(Promise)
-  expect(initPromise).toHaveBeenCalledOnce()
-})
-
 test('returns a whole binary command if the driver passes no socket', () => {
   expect(String(commandOf('ECHO', [Uint8Array.of(97)]).toWritable({}))).toBe('*2\r\n$4\r\nECHO\r\n$1\r\na\r\n')
 })
