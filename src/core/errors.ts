@@ -75,7 +75,11 @@ export const ERROR_CODES = {
   RESULT_NOT_KEPT: rule('caller', false, 'A job or its output is needed, but is not stored.'),
   RESULT_TIMEOUT: rule('unavailable', true, 'The timeout of `result()` or `actor.waitFor()` has passed.'),
   LEASE_LOST: rule('lost', false, 'The attempt lost its lease, so the store rejects its writes.'),
-  BAD_STEP: rule('caller', false, 'A handler uses a step incorrectly. `details.reason` identifies the mistake.'),
+  BAD_STEP: rule(
+    'caller',
+    false,
+    'A handler uses a step incorrectly. `details.reason` is `name` (invalid), `name_taken`, `nested`, `kind` (an earlier run used the name for another kind of call), `too_many` or `too_large` (checkpoints), `inputs` (sub-jobs have changed), `entity` (changed in a step), `agent` or `patch`.',
+  ),
   BAD_EMIT: rule(
     'caller',
     false,

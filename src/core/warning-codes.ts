@@ -77,8 +77,7 @@ export const WARNINGS = {
   BODY_ALREADY_PARSED: {
     action: 'configure',
     meaning: 'A body parser may have rounded the numbers or dropped the duplicate keys of an HTTP enqueue',
-    advice:
-      '[Mount the dashboard before the parser](../guides/transactions.md#add-jobs-from-python-go-or-another-language)',
+    advice: '[Mount the dashboard before the parser](dashboard-api.md#request-bodies)',
     repeat: oncePer('client'),
   },
   CALLBACK_REFUSED: {

@@ -9,7 +9,10 @@ import type { JobContract } from './job-definition.ts'
 import { HANDLER_OPTIONS, type HandlerOptions, parseHandlerOptions } from './resources.ts'
 import { workflowInBatch } from './workflow.ts'
 
-/** One job of a batch. Its outcome is stored when the handler finishes. */
+/**
+ * One job of a batch. Its outcome is stored when the handler finishes, so do not change an output after you pass it to
+ * `complete()`.
+ */
 export interface BatchJob<Input = unknown, Output = unknown> {
   /** The id of the job. */
   readonly id: JobId
@@ -45,7 +48,8 @@ export interface BatchContext<Context = AppContext>
   > {
   /**
    * Aborts once all jobs in the batch have been aborted, for example by a timeout or a shutdown. `signal.reason` is a
-   * HoldfastError that says why.
+   * HoldfastError that says why. If one job is cancelled, passes its deadline or loses its lease, the batch keeps
+   * running.
    */
   readonly signal: AbortSignal
   /** Writes to the worker's log only. Use `job.log` to store a line with a job. */

@@ -119,6 +119,9 @@ export function inThread<Module extends HandlerModule = never>(
  * that thread or process exits. `module` is a `file:` URL or an absolute path, such as
  * `require.resolve('./handler.js')`. For an entity definition, the default export comes from `handleEntity()`.
  *
+ * Node's type stripping needs real file extensions in the imports of a `.ts` module. To build such source with `tsc`,
+ * set `"module": "nodenext"` and `"rewriteRelativeImportExtensions": true`.
+ *
  * Throws HANDLER_MODULE_INVALID, INVALID_ARGUMENT or INVALID_DURATION.
  *
  * @example

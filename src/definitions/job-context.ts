@@ -96,8 +96,9 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
   progress(value: unknown): Promise<void>
   /**
    * The last progress that an earlier attempt or run of this job has stored, or undefined. Use it to continue long work
-   * after a retry, a crash or a shutdown. It does not change during an attempt. A crash can lose the last reports, so
-   * the work after the stored value must be safe to repeat. A replay is a new job, and starts with undefined.
+   * after a retry, a crash or a shutdown. It does not change during an attempt. A crash can lose the last reports, and
+   * so can the kill of a handler that reports more than 100 times a second. The work after the stored value must
+   * therefore be safe to repeat. A replay is a new job, and starts with undefined.
    */
   readonly lastProgress: unknown
   /**
@@ -124,7 +125,11 @@ export interface JobContext<Context = AppContext> extends LaneAlias, StepContext
    * slots already wait. `ctx.transaction` cannot contain a take.
    */
   take(limit: LimitDefinition, options?: TakeOptions): Promise<LimitGrant>
-  /** Takes from up to 8 limits for one call. Resolves with a grant for each, once all have room at the same time. */
+  /**
+   * Takes from up to 8 limits for one call. Resolves with a grant for each, once all have room at the same time. If two
+   * of the limits have windows above a minute, and other takes keep both full, the take can wait until one of those
+   * backlogs ends.
+   */
   take<const Parts extends readonly TakePart[]>(limits: Parts): Promise<{ [Index in keyof Parts]: LimitGrant }>
   /**
    * Enqueues another job. The enqueue is not rolled back if this attempt fails. Inside a step, the job gets a default

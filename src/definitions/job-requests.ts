@@ -149,7 +149,10 @@ export interface ReplayOptions {
    * steps again. Use it to repeat a finished call with `settle`, which a resume counts as successful.
    */
   readonly fromStep?: string | Unset
-  /** Reuses the checkpoints of all steps that succeeded, and runs only the other steps. Default false. */
+  /**
+   * Reuses the checkpoints of all steps that succeeded, and runs only the other steps. Default false. A caller that
+   * runs all steps again starts new sub-jobs, which do not get the signals of the old ones.
+   */
   readonly resume?: boolean | Unset
   /** With `resume`, what to do after a failure hook. By default, the job resumes with the warning RESUMED_AFTER_HOOK. */
   readonly afterHook?: AfterHook | Unset

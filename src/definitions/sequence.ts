@@ -15,7 +15,8 @@ export interface SequenceContract<Input> {
   /**
    * Keeps the key blocked while its head is a dead letter. A replay takes the head's place, and removing the dead
    * letter releases the key. Default false. Such a dead letter has no maximum age. A replay into another queue leaves
-   * the key blocked.
+   * the key blocked. A job that was enqueued without the definition holds its key only if a worker with the definition
+   * fails it.
    */
   readonly holdSequence?: boolean | Unset
 }

@@ -81,7 +81,10 @@ export interface KnexTransaction {
   isCompleted(): boolean
 }
 
-/** Prisma: the argument of an interactive `$transaction` callback. */
+/**
+ * Prisma: the argument of an interactive `$transaction` callback. The array form, `$transaction([…])`, cannot contain
+ * an enqueue.
+ */
 export interface PrismaTransaction {
   $queryRawUnsafe<T = unknown>(text: string, ...values: (string | number | null)[]): PromiseLike<T>
   /**

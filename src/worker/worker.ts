@@ -120,7 +120,9 @@ export interface WorkerOptions<Context = AppContext> {
    * `callDeadline`. A handler continues without a slot if none becomes free within `callDeadline`.
    *
    * A handler that waits in memory for a named limit can lend its slot with both `true` and `false`. `'never'` turns
-   * that off too. Use it if a connection pool is sized to `concurrency`.
+   * that off too. Use it if a connection pool is sized to `concurrency`. A worker runs at most `concurrency` jobs of
+   * one handler, including those that wait, so they can still delay other tenants' jobs of the same type. A step for
+   * each take avoids that.
    */
   readonly lendSlots?: boolean | 'never' | Unset
   /** Loads the handlers, but claims no job until `worker.resume()`. Not for `runUntilEmpty()`. Default false. */
@@ -368,7 +370,8 @@ export class Worker {
    * Stops this worker from claiming jobs, and releases its unstarted jobs and its topic partitions. Resolves when its
    * running jobs have finished, or when the worker is resumed or has stopped. If one of its own handlers awaits the
    * call directly, it does not wait for any job. To pause a queue for all workers, use `hf.pause()`. A paused worker
-   * stays healthy, fires schedules and does maintenance. Stream consumers are not affected.
+   * stays healthy, fires schedules and does maintenance. Stream consumers are not affected. A running job that waits
+   * for another job, or for an event of its machine, needs another worker to finish.
    */
   // A separate and last signature, so that the method compiles as an event listener, also through a generic wrapper.
   pause(): Promise<void>

@@ -34,7 +34,8 @@ export type SendOptions = Omit<EnqueueOptions, keyof typeof REJECTED_OPTIONS>
 export interface EntityDeleteOptions {
   /**
    * Also removes the earlier messages, dead letters, timers and promises, with their failure hooks and attached
-   * sub-jobs. Default false.
+   * sub-jobs. Default false. The erasure waits until callers of `ctx.ask` have read their replies. It searches the
+   * retained jobs of the queue, so it takes longer in a large queue.
    */
   readonly erase?: boolean | Unset
 }

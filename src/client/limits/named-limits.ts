@@ -41,7 +41,11 @@ export interface LimitClient {
    * expected wait exceeds `timeout`. In a handler, use `ctx.take()`, which can free the worker slot.
    */
   take(limit: LimitDefinition, options?: ClientTakeOptions): Promise<LimitGrant>
-  /** Takes from up to 8 limits for one call. Resolves with a grant for each, once all have room at the same time. */
+  /**
+   * Takes from up to 8 limits for one call. Resolves with a grant for each, once all have room at the same time. If two
+   * of the limits have windows above a minute, and other takes keep both full, the take can wait until one of those
+   * backlogs ends.
+   */
   take<const Parts extends readonly TakePart[]>(
     limits: Parts,
     options?: Pick<ClientTakeOptions, 'timeout' | 'signal'>,

@@ -47,6 +47,9 @@ export interface StepClient {
    * replay, and forwards later signals to that replay. Rejects with JOB_NOT_FOUND or SIGNALS_FULL. With `options.job`,
    * a wrong name rejects with INVALID_ARGUMENT, and a wrong value with VALIDATION_FAILED.
    *
+   * A `key` deduplicates only in the addressed job and its later replays, so send a repeated signal to the same id. If
+   * you have removed an earlier replay, the signal is not forwarded, and the call returns `already_terminal`.
+   *
    * @example
    * await hf.signal(id, 'approved', { by: 'ada' })
    */

@@ -29,6 +29,10 @@ export interface HonoContext {
   get(key: string): AppValue
 }
 
+/**
+ * Returns a Hono handler for the dashboard. To serve Hono on Node, use `@hono/node-server`, or
+ * `createServer(toNodeHandler(app.fetch))` with `toNodeHandler` from `holdfast/node`.
+ */
 export function dashboard<Context extends HonoContext = HonoContext>(
   hf: HasDashboard,
   options: MountOptions<Context> = {},

@@ -35,10 +35,10 @@ export interface ChatResponseOptions {
 }
 
 /**
- * Answers a request of `useChat` with the assistant message of a job. The id of that message is the id of the job.
- * POST delivers the approvals in the last message and streams what follows. GET streams the whole message, or responds
- * with 204 if there is no such job. DELETE cancels the job, which a closed connection never does. Check that the user
- * may access the job before you call this function.
+ * Answers a request of `useChat` with the assistant message of a job. The id of that message is the id of the job. POST
+ * delivers the approvals in the last message and streams what follows. GET streams the whole message, or responds with
+ * 204 if there is no such job. DELETE cancels the job, which a closed connection never does. Check that the user may
+ * access the job before you call this function. The page sees the request for a server approval, but cannot answer it.
  */
 export async function chatResponse(
   hf: Holdfast,

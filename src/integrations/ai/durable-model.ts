@@ -17,9 +17,9 @@ const NAME_BYTES_MAX = 150
 /** Options of `durableModel()`. */
 export interface DurableModelOptions extends ModelLimitOptions {
   /**
-   * Identifies the calls in later runs of the job, and starts their step names. At most 150 bytes. By default, a call is
-   * identified by its last user message. Concurrent calls need names if they have the same user message, or if one
-   * branch spends more than 5 s outside steps before its call.
+   * Identifies the calls in later runs of the job, and starts their step names. At most 150 bytes. By default, a call
+   * is identified by its last user message and by the tool call that it follows. Concurrent calls need names if they
+   * have the same user message, or if one branch spends more than 5 s outside steps before its call.
    */
   readonly name?: string | Unset
   /** Set to false to keep the answers out of the job's live output, and so out of the chat. Default true. */

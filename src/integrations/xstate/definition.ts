@@ -21,7 +21,8 @@ export interface MachineOptions<Context = unknown>
    * Converts a stored snapshot that has an earlier version, or that does not fit the machine. The timers and
    * invocations of a renamed state continue. It may be called several times, so it must have no side effects. A move is
    * a rename if the old state is gone and the target is new. An `after` restarts if its delay or its first target has
-   * changed.
+   * changed. An inline logic is recognized by the text of its function, so name it in `setup()` if a bundler rewrites
+   * that text, or if one function creates several logics.
    */
   migrate?:
     | Method<

@@ -49,6 +49,10 @@ export interface EventResult {
 /**
  * Creates the handler of a machine definition. `implementations` is passed to `machine.provide()`, so that only workers
  * need to import the actions and actors. Throws UNSUPPORTED for a callback or observable actor.
+ *
+ * Holdfast drops the parts of a promise's result that cannot be stored or are too large. Reading such a part throws
+ * RESULT_NOT_KEPT, but it is `undefined` in a spread copy and in the output of `fromJob`. A promise that waits for a
+ * worker is still called if an event leaves its state in the meantime.
  */
 export function handleMachine<Machine extends MachineLike>(
   definition: MachineDefinition<Machine>,

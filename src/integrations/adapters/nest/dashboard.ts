@@ -28,7 +28,8 @@ interface RoutedRequest extends Omit<FastifyIncoming, 'host'> {
 
 /**
  * Returns a request handler for the dashboard. Call it from a controller method with `@Req()` and `@Res()` to put the
- * dashboard behind guards, or pass it to `app.use('/jobs', …)`.
+ * dashboard behind guards, or pass it to `app.use('/jobs', …)`. The application's body size limit also applies to the
+ * dashboard.
  */
 export function dashboard<Incoming extends PlatformRequest = MountedRequest>(
   hf: HasDashboard,

@@ -48,8 +48,12 @@ export interface ChatHandlerOptions<Message = unknown, Context = AppContext> {
 }
 
 /**
- * Creates the handler of a chat. `answer` returns the stream of `toUIMessageStream()` or `createUIMessageStream()`.
- * The page receives that stream, and its message is added to the history exactly once.
+ * Creates the handler of a chat. `answer` returns the stream of `toUIMessageStream()` or `createUIMessageStream()`. The
+ * page receives that stream, and its message is added to the history exactly once.
+ *
+ * If you pass `ctx.signal` to SDK 7 as `abortSignal`, a stop does not wait for running tools, and their outcome is
+ * unknown. If the handler no longer has a tool that the server has approved, or rejects its input, a second job
+ * answers, and the handler's steps run again.
  */
 export function handleChat<Message, Context = AppContext>(
   chat: ChatDefinition<Message>,
