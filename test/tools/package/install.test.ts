@@ -140,7 +140,7 @@ describe.each(NODES)('installed by %s', (node) => {
   it('runs the demo, whose threads load their modules by path', async () => {
     const demo = ['--no-install', 'holdfast', 'demo', 'node_modules/holdfast/examples/monitoring']
     const { stdout } = await run('npx', demo, { cwd: project, env: environment(node) })
-    expect(stdout).toContain('3 of 3 files digested')
+    expect(stdout).toContain('4 of 4 files digested')
   })
 
   it('serves the dashboard, exports each framework adapter, and runs a rehearsal', async () => {
