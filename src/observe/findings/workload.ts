@@ -166,9 +166,10 @@ function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedF
     return retriesWithoutWorker(row, inputs.workers)
   if (hasReady && row.isCrowdedOut && typesFinishedSince(inputs.minutes, queue, inputs.nowMs - GRACE_MS).size === 0)
     return [starvedFinding(row, inputs.workers)]
+  const unhandled = hasReady ? missingHandlerFindings(row, inputs) : []
   return [
-    ...(isGrowing(row) ? [growingFinding(row, inputs)] : []),
-    ...(hasReady ? missingHandlerFindings(row, inputs) : []),
+    ...(isGrowing(row) ? [growingFinding(row, inputs, unhandled[0])] : []),
+    ...unhandled,
     ...failureFindings(row, inputs),
   ]
 }
@@ -179,17 +180,24 @@ function isGrowing({ growth, ready, oldestReadyMs }: QueueRow): boolean {
   return (oldestReadyMs ?? 0) >= (growth >= GROWING.perSecond ? GROWING.oldestMs : GROWING.slowOldestMs)
 }
 
-function growingFinding(row: QueueRow, { minutes, nowMs }: FindingInputs): WeightedFinding {
+function growingFinding(
+  row: QueueRow,
+  { minutes, nowMs }: FindingInputs,
+  unhandled?: WeightedFinding,
+): WeightedFinding {
   const { queue, ready } = row
   const growthRate = formatNumber(Number((row.growth ?? 0).toPrecision(2)))
   const text = `backlog is growing by ${growthRate} jobs/s${concurrencyLimitText(row)}; ${backlogText(row)}`
   const finding = { level: 'warn', kind: 'growing', subject: queue, queue, weight: ready.count, text } as const
+  // Jobs that no worker can run pile up however fast the other types are.
+  if (unhandled !== undefined) return { ...finding, advice: unhandled.advice ?? ADVICE.no_handler }
   const recent = recentMinutes(minutes, nowMs)
   const busiest = withMostSlotTime(sumByType(recent))
   if (busiest === undefined) return finding
   const { type, numbers } = busiest
   const percent = Math.round((100 * slotTime(numbers)) / slotTime(sumBuckets(recent)))
-  const runTime = formatDuration(quantileIn(numbers, 'run', 0.95) ?? 0)
+  const runMs = quantileIn(numbers, 'run', 0.95) ?? 0
+  const runTime = runMs < 1_000 ? `${Math.ceil(runMs)} ms` : formatDuration(runMs)
   const usage = `${type} uses about ${percent}% of the slot time, with a p95 run time of ${runTime}`
   const advice = `Check first whether ${type} has become slower. If it waits for an overloaded database or service, more workers make that worse. Otherwise, add workers, or raise their concurrency or the limits of the queue.`
   return { ...finding, type, text: `${text}; ${usage}`, advice }

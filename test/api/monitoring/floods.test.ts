@@ -111,3 +111,33 @@ it('names the type that uses most slot time in a growing backlog, although anoth
     },
   ])
 })
+
+it('blames no running type for a backlog that grows because another type has lost its handler', async () => {
+  const { hf, add, done, pass } = await stage()
+  const previous = await done(hf.worker({ handlers: [handle(bulk, () => {})] }))
+  await add(bulk, 1)
+  await pass(10_000)
+  await done(previous.stop())
+  await done(hf.worker({ handlers: [handle(urgent, () => {})] }))
+  for (let round = 0; round < 30; round += 1) {
+    await add(bulk, 10)
+    await add(urgent, 1)
+    await pass(10_000)
+  }
+  const [missing, growing] = await hf.findings()
+  expect(missing).toMatchObject({ kind: 'no_handler' })
+  expect(growing).toMatchObject({ kind: 'growing', advice: missing.advice })
+  expect(growing.text).not.toContain('urgent')
+})
+
+it('gives the run time of short jobs in a growing backlog in milliseconds', async () => {
+  const { hf, add, done, sleep, pass } = await stage()
+  await done(hf.setPolicy('default', { rate: { limit: 1, per: '10s' } }))
+  await done(hf.worker({ handlers: [handle(bulk, () => sleep(20))] }))
+  for (let round = 0; round < 30; round += 1) {
+    await add(bulk, 10)
+    await pass(10_000)
+  }
+  const growing = (await hf.findings()).find(({ kind }) => kind === 'growing')
+  expect(growing?.text).toMatch(/p95 run time of [12]\d ms$/)
+})
