@@ -52,7 +52,7 @@ async function openOverview() {
   const shop = await openShop()
   const get = async (path) => (await shop.dashboard(new Request(`http://localhost/api/${path}`))).json()
   while ((await get('causes')).looked < (await get('overview')).counts.dlq.count) await setTimeout(500)
-  const window = { viewport: { width: 1200, height: 680 }, deviceScaleFactor: 1.25 }
+  const window = { viewport: { width: 1200, height: 820 }, deviceScaleFactor: 1 }
   return { ...shop, path: '/', readySelector: '.chart canvas', window }
 }
 
