@@ -109,12 +109,14 @@ describe('a planned failover', () => {
     const hasLeaseThread = (server: RedisServer, command = '') =>
       new RegExp(`name=holdfast\\S*:leases .* cmd=${command}`).test(blockingCommand(server, 'CLIENT', 'LIST'))
     const finished = gate()
-    let hasRenewed = false
+    let outcome = 'not run'
     const handler = handle(task, () => {
       try {
         failOver()
         blockAtMost(() => hasLeaseThread(next, 'eval'))
-        hasRenewed = true
+        outcome = 'renewed'
+      } catch (error) {
+        outcome = `${error}\n${blockingCommand(next, 'CLIENT', 'LIST')}`
       } finally {
         finished.open()
       }
@@ -123,7 +125,7 @@ describe('a planned failover', () => {
     await eventually(() => hasLeaseThread(old), 'the lease thread')
     await hf.enqueue(task, 'blocks')
     await within(finished.passed, 'the handler')
-    expect(hasRenewed).toBe(true)
+    expect(outcome).toBe('renewed')
   })
 })
 
