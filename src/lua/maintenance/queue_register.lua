@@ -14,5 +14,7 @@ local feed_mode = FeedMode.OFF
 if redis.call('ZSCORE', Key.feed, FeedSetting.ENABLED) then
   feed_mode = redis.call('ZSCORE', Key.feed, FeedSetting.ALL_CHANGES) and FeedMode.ALL_CHANGES or FeedMode.FINISHED_JOBS
 end
-redis.call('ZADD', Key.queues, Format.integer(clock.now), queue)
+-- Clients reread the lists of topics and dependencies only when this list changes, so the time must always advance.
+local previous = tonumber(redis.call('ZSCORE', Key.queues, queue)) or 0
+redis.call('ZADD', Key.queues, Format.integer(math.max(clock.now, previous + 1)), queue)
 return feed_mode

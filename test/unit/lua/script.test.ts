@@ -318,6 +318,13 @@ describe('operator scripts', () => {
     expect(await queue.redis.zscore(queue.key('lanes'), 'a queue')).toBeNull()
   })
 
+  test('queue_register changes the list even if the clock has not advanced', async () => {
+    const at = Date.now() + 3_600_000
+    await queue.redis.zadd(queue.key('lanes'), at, 'a queue')
+    await queue.run('queue_register', ['a queue'])
+    expect(Number(await queue.redis.zscore(queue.key('lanes'), 'a queue'))).toBe(at + 1)
+  })
+
   test('queue_register and wake_push are idempotent', async () => {
     await queue.run('queue_register', ['a queue'])
     await queue.run('queue_register', ['a queue'])
