@@ -51,10 +51,10 @@ export function findingsPoster(hf, { webhookUrl, dashboardUrl }) {
 
   return async function postNewFindings() {
     const { lasting, ended } = await check()
-    const news = new Set(groupBy(lasting, 'key').filter(isNew).flat())
+    const added = new Set(groupBy(lasting, 'key').filter(isNew).flat())
     // New findings come first, so that a long problem shows what has changed.
-    const problems = groupBy([...news, ...lasting.filter((finding) => !news.has(finding))], 'kind')
-      .filter(([first]) => news.has(first))
+    const problems = groupBy([...added, ...lasting.filter((finding) => !added.has(finding))], 'kind')
+      .filter(([first]) => added.has(first))
       .slice(0, PROBLEMS_PER_MESSAGE)
     if (problems.length === 0 && ended.length === 0) return
     await post(webhookUrl, toMessage(problems, ended, dashboardUrl))
