@@ -110,13 +110,20 @@ export class RedisSentinels {
     return { old, promoted }
   }
 
-  /** Resolves when a server follows the master and has its data. */
+  /** Resolves when a server follows the master, has its data and receives its writes. */
   async follows(replica: RedisServer): Promise<void> {
-    await retryUntil(async () => {
-      const master = await this.master()
+    const master = await retryUntil(async () => {
+      const found = await this.master()
       const [role, , port, state] = (await replica.command('ROLE')) as readonly unknown[]
-      return role === 'slave' && port === master.port && state === 'connected' ? true : undefined
+      return role === 'slave' && port === found.port && state === 'connected' ? found : undefined
     }, 'a replica has its data')
+    // After a diskless sync, the master holds writes back until the replica's next acknowledgement, for up to a second.
+    await master.command('PUBLISH', 'replicated', '')
+    const [, written] = (await master.command('ROLE')) as [string, number]
+    await retryUntil(async () => {
+      const [, , , , received] = (await replica.command('ROLE')) as readonly unknown[]
+      return Number(received) >= written ? true : undefined
+    }, 'a replica receives writes')
   }
 
   async #ready(): Promise<void> {

@@ -106,14 +106,19 @@ describe('a planned failover', () => {
   it('renews a lease on the new primary while the event loop is blocked', async () => {
     const { old, next, failOver, url } = await startGroup()
     const hf = await stage.client(url)
-    const hasLeaseThread = (server: RedisServer, command = '') =>
-      new RegExp(`name=holdfast\\S*:leases .* cmd=${command}`).test(blockingCommand(server, 'CLIENT', 'LIST'))
+    const expiryOnNext = () => {
+      const leases = blockingCommand(next, 'KEYS', '*:leases').trim()
+      return Number(blockingCommand(next, 'ZRANGE', leases, '0', '0', 'WITHSCORES').split('\n')[1] ?? 0)
+    }
     const finished = gate()
     let outcome = 'not run'
     const handler = handle(task, () => {
       try {
+        // A failover loses a claim that has not been replicated.
+        blockAtMost(() => expiryOnNext() > 0)
         failOver()
-        blockAtMost(() => hasLeaseThread(next, 'eval'))
+        const replicated = expiryOnNext()
+        blockAtMost(() => expiryOnNext() > replicated)
         outcome = 'renewed'
       } catch (error) {
         outcome = `${error}\n${blockingCommand(next, 'CLIENT', 'LIST')}`
@@ -122,7 +127,10 @@ describe('a planned failover', () => {
       }
     })
     await hf.worker({ handlers: [handler], lease: '3s' })
-    await eventually(() => hasLeaseThread(old), 'the lease thread')
+    await eventually(
+      async () => (await connectionsTo(old)).some((name) => name.endsWith(':leases')),
+      'the lease thread',
+    )
     await hf.enqueue(task, 'blocks')
     await within(finished.passed, 'the handler')
     expect(outcome).toBe('renewed')
