@@ -90,6 +90,28 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     await expectTranscript(page, BOTH_DONE)
   })
 
+  test('continues an interrupted answer in its own message, after an approval in an earlier one', async () => {
+    const slow = gate()
+    const answers = [[toolCall('pay'), toolCall('add')], ['Paid'], [toolCall('slow')], ['OK']]
+    const tools = { pay, add: { inputSchema }, slow: { inputSchema, execute: () => slow.passed } }
+    const { open, route } = await start((_, call) => [...(answers[call - 1] ?? []), finish()], tools)
+    const { fetch, cut } = networkTo(route)
+    const page = open({ fetch, sendAutomaticallyWhen })
+    await page.sendMessage({ text: 'Hi' })
+    // The tool's result sends the approval, so the SDK still counts that approval as pending.
+    await page.addToolApprovalResponse({ id: approvalOf(page), approved: true })
+    await page.addToolOutput(ADDED)
+    const earlier = 'Hi / output-available output-available Paid'
+    await expectTranscript(page, earlier)
+    void page.sendMessage({ text: 'Next' })
+    await expectTranscript(page, `${earlier} / Next / input-available`, 'streaming')
+    const requests = route.mock.calls.length
+    cut()
+    await eventually((see) => see(route.mock.settledResults[requests]?.type) === 'fulfilled', 'the reconnection')
+    slow.open()
+    await expectTranscript(page, `${earlier} / Next / output-available OK`)
+  })
+
   test('asks again if a retry has changed the input of an approved call', async () => {
     const approved = gate()
     async function* answer(attempt: number) {

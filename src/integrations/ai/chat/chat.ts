@@ -33,7 +33,8 @@ export function connectChat<Init, Chat>(
     new RouteClient(options.id, options),
     options,
     () => chat,
-    (call) => sendMessage(undefined, call),
+    // Without an id, the SDK streams into the last message that had an approval, which can be an earlier answer.
+    (call) => sendMessage(undefined, { ...call, messageId: chat.messages.at(-1)?.id }),
   )
   const onFinish = (event: object): void => transport.onFinish(event)
   const onToolCall = ({ toolCall }: { readonly toolCall: Part }): Promise<void> =>
