@@ -18,8 +18,14 @@ function mayWaitForSubJobs({ state, awaits = [], leaseEpoch }: StoredJob): boole
 
 async function openGroupsOf({ id }: StoredJob, backend: BackendActor): Promise<readonly Group[]> {
   const checkpoints = await readSteps(id, backend)
-  const ended = new Set(checkpoints.map(headOf).flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
-  return storedCalls(id, checkpoints).flatMap(({ name, group }) => (ended.has(name) || group.size === 0 ? [] : [group]))
+  try {
+    const ended = new Set(checkpoints.map(headOf).flatMap(({ name, outcome }) => (outcome === 'open' ? [] : [name])))
+    const open = checkpoints.filter((checkpoint) => !ended.has(headOf(checkpoint).name))
+    return storedCalls(id, open).flatMap(({ group }) => (group.size === 0 ? [] : [group]))
+  } catch {
+    // A replay's inherited results may need the codec of another service. Every later check would fail here too.
+    return []
+  }
 }
 
 /** Yields the groups for one page of jobs at a time. */

@@ -11,15 +11,20 @@ const handlers = [
   handle(part, (number) => 10 * number),
 ]
 
+const withUnreadableValues = <Reply>(reply: Reply): Reply =>
+  JSON.parse(JSON.stringify(reply), (key, value) => (key === 'value' ? 'not JSON' : value))
+
 /** Suspends a caller. Until `failOver`, the calls for which `isLost` returns true go to another store. */
 async function callerOnLosingStore(isLost: (type: string, request: string) => boolean) {
   const other = virtualClient(() => ({})).store
-  const faults = { isLosing: true, failingLists: 0, lists: 0, listMs: 0 }
+  const faults = { isLosing: true, failingLists: 0, lists: 0, listMs: 0, unreadableId: '' }
   const { world, process, client } = virtualClient((store) => ({
     call(type, request) {
       if (type === 'job.list' && faults.lists++ < faults.failingLists) return Promise.reject(new Error('no list'))
       if (type === 'job.list' && faults.listMs > 0)
         return new Promise((resolve) => process.set(() => resolve(store.call(type, request)), faults.listMs))
+      if (type === 'job.steps' && JSON.stringify(request).includes(`"${faults.unreadableId}"`))
+        return store.call(type, request).then((reply) => withUnreadableValues(reply))
       return (faults.isLosing && isLost(type, JSON.stringify(request)) ? other : store).call(type, request)
     },
     serverChanges: () => (faults.isLosing ? 0 : 1),
@@ -39,7 +44,12 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
   const resume = () => run(client.replay(id, { resume: true }).then((replay) => client.result(replay.id)))
   const addBacklog = (count: number) =>
     run(Promise.all(Array.from({ length: count }, () => client.enqueue('unhandled', null, { queue: 'backlog' }))))
-  return { failOver, resume, addBacklog, faults }
+  async function addUnreadableCaller() {
+    const caller = await run(client.enqueue(whole, null))
+    await world.run(world.time + 60_000)
+    faults.unreadableId = caller.id
+  }
+  return { failOver, resume, addBacklog, addUnreadableCaller, faults }
 }
 
 const isSignal = (type: string): boolean => type === 'job.signal'
@@ -61,6 +71,14 @@ it('repeats a check that has failed', async () => {
   const { failOver, faults } = await callerOnLosingStore(isSignal)
   faults.failingLists = faults.lists + 1
   expect(await failOver()).toMatchObject({ state: 'completed' })
+})
+
+it('finishes the check although it cannot decode the checkpoints of one caller', async () => {
+  const { failOver, addUnreadableCaller, faults } = await callerOnLosingStore(isSignal)
+  await addUnreadableCaller()
+  const before = faults.lists
+  expect(await failOver()).toMatchObject({ state: 'completed' })
+  expect(faults.lists - before).toBe(1)
 })
 
 it('checks once per failover, however many workers run', async () => {
