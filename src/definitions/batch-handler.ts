@@ -83,7 +83,7 @@ export function handleBatch<Input, Parsed, Output, Context = AppContext, Returne
   requireDefinition(contract, 'handleBatch')
   const caller = `handleBatch('${contract.type}')`
   if (typeof handler !== 'function') throw invalidArgument(caller, 'expected a function')
-  if (contract.workflow !== undefined) throw workflowInBatch(contract)
+  if (contract.workflowSettings !== undefined) throw workflowInBatch(contract)
   const run = handler as unknown as InlineHandler<Context>['run']
   const batch = parseBatch(options, caller, HANDLER_OPTIONS)
   return { kind: 'inline', contract: contract as JobContract, run, batch, ...parseHandlerOptions(options, caller) }

@@ -142,7 +142,7 @@ export function inThread(definition: unknown, module: URL | string, options: Thr
   requireDefinition(contract, 'inThread')
   const caller = `inThread('${contract.type}')`
   const isolation = parseIsolation(options, caller)
-  if (options.batch !== undefined && contract.workflow !== undefined) throw workflowInBatch(contract)
+  if (options.batch !== undefined && contract.workflowSettings !== undefined) throw workflowInBatch(contract)
   const batch = options.batch === undefined ? {} : { batch: parseBatch(options.batch, `${caller}.batch`) }
   const settings = { module: parseModule(module, caller), isolation, ...batch, ...parseHandlerOptions(options, caller) }
   return { kind: 'thread', contract, ...settings }

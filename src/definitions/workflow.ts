@@ -23,7 +23,7 @@ export interface WorkflowSettings {
 
 interface Definition {
   readonly type: string
-  readonly workflow?: WorkflowSettings
+  readonly workflowSettings?: WorkflowSettings
 }
 
 const OPTIONS = new Set(['stepRetry'])
@@ -36,7 +36,7 @@ export const policyFunctionProblem = (type: string): string =>
 export function parseWorkflowContract(
   { workflow, retry }: { readonly workflow?: boolean | WorkflowOptions | Unset; readonly retry?: RetryOption | Unset },
   type: string,
-): Pick<Definition, 'workflow'> {
+): Pick<Definition, 'workflowSettings'> {
   if (workflow === undefined || workflow === false) return {}
   const options = workflow === true ? {} : workflow
   if (typeof options !== 'object' || options === null || Array.isArray(options) || 'kind' in options)
@@ -46,7 +46,7 @@ export function parseWorkflowContract(
     options.stepRetry === undefined ? null : parseErrorRetryPolicy(options.stepRetry, 'workflow.stepRetry')
   if (stepRetry === null && typeof retry === 'function')
     throw invalidJobOption(type, 'retry', policyFunctionProblem(type))
-  return { workflow: Object.freeze({ stepRetry }) }
+  return { workflowSettings: Object.freeze({ stepRetry }) }
 }
 
 export function workflowInBatch({ type }: Definition): HoldfastError {

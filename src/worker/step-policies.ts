@@ -12,8 +12,8 @@ export function requireStepPolicies({
   retry,
 }: Pick<WorkerSettings, 'handlers' | 'queues' | 'queueRetry' | 'retry'>): void {
   for (const handler of handlers.values()) {
-    const { type, workflow, retry: ownRetry } = handler.contract
-    if (workflow?.stepRetry !== null || ownRetry !== null) continue
+    const { type, workflowSettings, retry: ownRetry } = handler.contract
+    if (workflowSettings?.stepRetry !== null || ownRetry !== null) continue
     for (const queue of queues) {
       if (handlers.get({ queue, type }) !== handler || typeof (queueRetry.get(queue) ?? retry) !== 'function') continue
       throw invalidArgument(queueRetry.has(queue) ? `queues.${queue}.retry` : 'retry', policyFunctionProblem(type), {

@@ -39,7 +39,24 @@ describe('the workflow option', () => {
   })
 
   it('is off if it is false', () => {
-    expect(defineJob('flow', { workflow: false, retry: choose })).not.toHaveProperty('workflow')
+    expect(defineJob('flow', { workflow: false, retry: choose })).not.toHaveProperty('workflowSettings')
+  })
+
+  it("ignores the application's own property on a copy of a definition", async () => {
+    const { world, client } = virtualClient(() => ({}))
+    const copy = { ...defineJob('plain'), workflow: 'onboarding' }
+    let runs = 0
+    const handler = handle(copy, async (_, ctx) => {
+      runs += 1
+      await ctx.sleep('in its slot', '900ms')
+    })
+    await settledAt(world, client.worker({ handlers: [handler] }))
+    await settledAt(
+      world,
+      client.enqueue(copy, null).then((job) => job.result()),
+    )
+    expect(runs).toBe(1)
+    expect(() => handleBatch(copy, () => {}, { size: 2 })).not.toThrow()
   })
 
   it.each([
