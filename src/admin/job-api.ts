@@ -1,6 +1,6 @@
 /** The request and response types of the data API for jobs. The conventions in `api.ts` apply. */
 
-import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState, WaitKind } from '../core/job.ts'
+import type { AttemptRecord, JobId, JobRecord, JobRelative, JobState, WaitFilter } from '../core/job.ts'
 import type { BulkError } from '../definitions/bulk.ts'
 import type { AfterHook } from '../definitions/job-requests.ts'
 import type { StepRecord } from '../definitions/step.ts'
@@ -72,7 +72,7 @@ export type JobRow = Pick<
  */
 export interface JobFilter {
   readonly states?: readonly JobState[]
-  readonly waitingFor?: WaitKind
+  readonly waitingFor?: WaitFilter
   readonly replayed?: boolean
   readonly queue?: string
   readonly partition?: number

@@ -284,7 +284,6 @@ export const WAIT_KINDS = [
   'callback',
   'event',
   'sub_job',
-  'backoff',
   'sleep',
   'start_time',
   'parent',
@@ -294,7 +293,7 @@ export const WAIT_KINDS = [
 /**
  * What a job waits for. `approval` is the approval of an agent's tool call, and `sub_job` includes `ctx.ask`. `sleep`
  * includes jobs that were snoozed or postponed. `turn` is an earlier job of the same sequence, debounce key or
- * `ctx.invokeMany` call. `backoff` is the next try of a failed step.
+ * `ctx.invokeMany` call.
  */
 export type WaitKind = (typeof WAIT_KINDS)[number]
 
@@ -304,7 +303,15 @@ export interface JobWait {
   readonly kind: WaitKind
   /** The names of the first 10 signals, callbacks or events (as `name/key`). Absent for the other kinds. */
   readonly names?: readonly string[]
+  /**
+   * Set for the `sleep` of a failed step before its next try. The filter `waitingFor` selects such a job with
+   * `backoff`, and not with `sleep`.
+   */
+  readonly reason?: 'backoff'
 }
+
+/** A value of the filter `waitingFor`. A new `WaitKind` would break an application's exhaustive `Record` or `switch`. */
+export type WaitFilter = WaitKind | 'backoff'
 
 /** A stored job. Times are epoch milliseconds on the store's clock. */
 export interface JobRecord extends LaneAlias {

@@ -65,8 +65,11 @@ export interface ListOptions {
    * letters).
    */
   readonly state?: JobState | readonly JobState[] | 'succeeded' | 'canceled' | 'failed' | Unset
-  /** Only jobs that wait for this kind of event. It scans the `scheduled` or `waiting` jobs, so consider `within`. */
-  readonly waitingFor?: WaitKind | Unset
+  /**
+   * Only jobs that wait for this kind of event, or with `backoff`, for the next try of a failed step. It scans the
+   * `scheduled` or `waiting` jobs, so consider `within`.
+   */
+  readonly waitingFor?: WaitKind | 'backoff' | Unset
   /** Only the dead letters that were replayed (`true`) or are open (`false`). It scans them, so consider `within`. */
   readonly replayed?: boolean | Unset
   /** Only jobs whose label contains this text, ignoring case. It scans the jobs, so consider `within`. */

@@ -25,7 +25,7 @@ import { parseDuration } from '../../core/time/duration.ts'
 import { parseInstant } from '../../core/time/instant.ts'
 import { parseDeduplicationKey } from '../../definitions/deduplication.ts'
 import type { JobPage, ListOptions } from '../../definitions/job-requests.ts'
-import { parseWaitKind, stateOfWait, waitsOf } from '../../observe/explain/job-waits.ts'
+import { filterOfWait, parseWaitFilter, stateOfWait, waitsOf } from '../../observe/explain/job-waits.ts'
 import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { readFilterFields, readMetadataFields } from './filter-fields.ts'
@@ -156,7 +156,7 @@ function statesToScan({ state, waitingFor, replayed }: ListOptions): ListQuery['
   let states = state === undefined ? null : parseStates(state)
   if (replayed !== undefined) states = states?.includes('dlq') === false ? [] : ['dlq']
   if (waitingFor === undefined) return states
-  const required = stateOfWait(parseWaitKind(waitingFor))
+  const required = stateOfWait(parseWaitFilter(waitingFor))
   return states?.includes(required) === false ? [] : [required]
 }
 
@@ -174,7 +174,8 @@ function buildFilter(
         job.concurrencyKey === expected || job.idempotencyKey === expected || job.deduplication?.key === expected,
     )
   }
-  if (waitingFor !== undefined) rules.push((job) => waitsOf(job)?.some(({ kind }) => kind === waitingFor) === true)
+  if (waitingFor !== undefined)
+    rules.push((job) => waitsOf(job)?.some((wait) => filterOfWait(wait) === waitingFor) === true)
   if (replayed !== undefined) {
     const expected = parseFlag(replayed, 'replayed')
     rules.push((job) => (job.replayed === true) === expected)

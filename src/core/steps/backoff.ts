@@ -11,4 +11,4 @@ export const awaitsBackoff = ({ awaits }: { readonly awaits?: readonly string[] 
   awaits?.includes(BACKOFF_SIGNAL) === true
 
 export const isInBackoff = ({ waitingFor }: Pick<JobRecord, 'waitingFor'>): boolean =>
-  waitingFor?.some(({ kind }) => kind === 'backoff') === true
+  waitingFor?.some(({ reason }) => reason === 'backoff') === true

@@ -4,7 +4,7 @@ import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isApprovalSignal } from '../../core/approvals.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { addressInSignal, isEventSignal } from '../../core/event-names.ts'
-import { type JobState, type JobWait, WAIT_KINDS, type WaitKind } from '../../core/job.ts'
+import { type JobState, type JobWait, WAIT_KINDS, type WaitFilter, type WaitKind } from '../../core/job.ts'
 import { show } from '../../core/options/config.ts'
 import { originOf } from '../../core/origin.ts'
 import { BACKOFF_SIGNAL } from '../../core/steps/backoff.ts'
@@ -12,6 +12,7 @@ import { isCallbackName, nameInMarker } from '../../rules/steps/markers.ts'
 import { SUB_JOBS_SIGNAL_PREFIX } from '../../rules/steps/sub-jobs.ts'
 
 const NAMES_MAX = 10
+const WAIT_FILTERS: readonly WaitFilter[] = [...WAIT_KINDS, 'backoff']
 
 export function waitsOf(job: StoredJob): readonly JobWait[] | undefined {
   const { state, awaits = [] } = job
@@ -24,6 +25,7 @@ export function waitsOf(job: StoredJob): readonly JobWait[] | undefined {
   return WAIT_KINDS.flatMap((kind): readonly JobWait[] => {
     const names = [...new Set(awaits.filter((signal) => kindOfSignal(signal) === kind))].slice(0, NAMES_MAX)
     if (names.length === 0) return []
+    if (kind === 'sleep') return [{ kind, reason: 'backoff' }]
     if (kind === 'event') return [{ kind, names: names.map(addressInSignal) }]
     if (kind === 'callback') return [{ kind, names: names.map(callbackName) }]
     return [kind === 'signal' ? { kind, names } : { kind }]
@@ -31,7 +33,7 @@ export function waitsOf(job: StoredJob): readonly JobWait[] | undefined {
 }
 
 function kindOfSignal(signal: string): WaitKind {
-  if (signal === BACKOFF_SIGNAL) return 'backoff'
+  if (signal === BACKOFF_SIGNAL) return 'sleep'
   if (isApprovalSignal(signal)) return 'approval'
   if (isEventSignal(signal)) return 'event'
   if (isCallbackName(signal)) return 'callback'
@@ -41,11 +43,13 @@ function kindOfSignal(signal: string): WaitKind {
 /** The signal of a callback ends with the ULID of its job. */
 const callbackName = (signal: string): string => nameInMarker(signal.slice(0, signal.lastIndexOf('/')))
 
-export const stateOfWait = (kind: WaitKind): JobState =>
+export const filterOfWait = ({ kind, reason }: JobWait): WaitFilter => reason ?? kind
+
+export const stateOfWait = (kind: WaitFilter): JobState =>
   kind === 'parent' || kind === 'turn' ? 'waiting' : 'scheduled'
 
-export function parseWaitKind(value: unknown): WaitKind {
-  const kind = WAIT_KINDS.find((each) => each === value)
+export function parseWaitFilter(value: unknown): WaitFilter {
+  const kind = WAIT_FILTERS.find((each) => each === value)
   if (kind !== undefined) return kind
-  throw invalidArgument('waitingFor', `expected one of ${WAIT_KINDS.join(', ')}; got ${show(value)}`)
+  throw invalidArgument('waitingFor', `expected one of ${WAIT_FILTERS.join(', ')}; got ${show(value)}`)
 }

@@ -14,7 +14,8 @@ export interface ListedLimitWait {
   readonly estimatedStartAt: number
 }
 
-export const mayWaitForLimit = ({ waitingFor }: JobRecord): boolean => waitingFor?.[0]?.kind === 'sleep'
+export const mayWaitForLimit = ({ waitingFor }: JobRecord): boolean =>
+  waitingFor?.[0]?.kind === 'sleep' && waitingFor[0].reason === undefined
 
 /** Reads no checkpoint unless a limit has waiters. Omits the jobs that exceed the bounds of one page. */
 export async function readListedLimitWaits(

@@ -12,6 +12,7 @@ import {
   type JobState,
   jobMachine,
   type LogLine,
+  type WaitKind,
   type Worker,
   type WorkerOptions,
 } from 'holdfast'
@@ -250,4 +251,10 @@ test('accepts class instances as an input and as metadata', async () => {
 test('a generic wrapper of worker.pause is still a listener for any event', () => {
   type Wrapped<Call> = Call extends (...args: infer Args) => infer Result ? (...args: Args) => Result : never
   expectTypeOf<Wrapped<Worker['pause']>>().toExtend<(at: Date) => void>()
+})
+
+test('WaitKind keeps its released members, so that an exhaustive Record still compiles', () => {
+  expectTypeOf<WaitKind>().toEqualTypeOf<
+    'approval' | 'signal' | 'callback' | 'event' | 'sub_job' | 'sleep' | 'start_time' | 'parent' | 'turn'
+  >()
 })

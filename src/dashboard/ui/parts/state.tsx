@@ -1,6 +1,6 @@
 /** The icon, label and colour of each job state. Colour is never the only indicator. */
 import type { ComponentChildren } from 'preact'
-import type { JobState, JobWait, WaitKind } from '../../../core/job.ts'
+import type { JobState, JobWait, WaitFilter } from '../../../core/job.ts'
 
 export const STATE_LABELS: Readonly<Record<JobState, string>> = {
   waiting: 'waiting for parent',
@@ -13,7 +13,7 @@ export const STATE_LABELS: Readonly<Record<JobState, string>> = {
   dlq: 'dead letter',
 }
 
-export const WAIT_LABELS: Readonly<Record<WaitKind, string>> = {
+export const WAIT_LABELS: Readonly<Record<WaitFilter, string>> = {
   approval: 'waiting for approval',
   signal: 'waiting for signal',
   callback: 'waiting for callback',
@@ -29,7 +29,8 @@ export const WAIT_LABELS: Readonly<Record<WaitKind, string>> = {
 type Waits = readonly JobWait[] | undefined
 
 /** Names the first wait, which is the most likely to need a person. */
-export const waitLabel = (waits: Waits): string | undefined => waits?.[0] && WAIT_LABELS[waits[0].kind]
+export const waitLabel = (waits: Waits): string | undefined =>
+  waits?.[0] && WAIT_LABELS[waits[0].reason ?? waits[0].kind]
 
 const ICONS: Readonly<Record<JobState, ComponentChildren>> = {
   waiting: <path d="M8 2.5 13.5 8 8 13.5 2.5 8z" />,

@@ -79,8 +79,12 @@ export function stepBackoffSuite({ harness }: SuiteContext): void {
     const hf = await harness().connect()
     const { id } = await stage(hf, 'wait')
     await stage(hf, 'snooze')
-    const waitingFor = [{ kind: 'signal', names: ['go'] }, { kind: 'backoff' }]
+    const waitingFor = [
+      { kind: 'signal', names: ['go'] },
+      { kind: 'sleep', reason: 'backoff' },
+    ]
     expect((await hf.list({ waitingFor: 'backoff' })).jobs).toMatchObject([{ id, waitingFor }])
+    expect((await hf.list({ waitingFor: 'sleep' })).jobs.map((job) => job.id)).not.toContain(id)
   })
 
   it('reports an outage as a finding with its error', async () => {
