@@ -13,7 +13,8 @@ import { Child } from '../../support/child.ts'
 import { eventually, retryUntil } from '../../support/event.ts'
 import { ServerFolder } from '../../support/servers/server-process.ts'
 import { silent } from '../../support/silent.ts'
-import { CHAOS_STORES, type InspectedStore } from '../chaos/stores.ts'
+import type { ChaosStore } from '../chaos/processes.suite.ts'
+import { CHAOS_STORES } from '../chaos/stores.ts'
 import { CURRENT_DIST } from '../stores/released/use-release.ts'
 import { closedRedis } from './closed-redis.ts'
 import { BLOCKING_PARTS, PARTS } from './deploy-app.mjs'
@@ -84,7 +85,7 @@ class Fleet {
   readonly #children: Child[] = []
 
   constructor(
-    private readonly store: InspectedStore,
+    private readonly store: ChaosStore,
     private readonly ledger: string,
     private readonly kinds: readonly Kind[],
   ) {}
@@ -241,18 +242,28 @@ export function describeSideBySide(previousDist: () => string): void {
   test('a Redis namespace that a move has closed takes no work from the previous release', () =>
     closedRedis(previousDist()))
 
-  test.each(Object.entries(CHAOS_STORES))(
+  describeDeploys(previousDist, CHAOS_STORES)
+}
+
+export function describeDeploys(
+  previousDist: () => string,
+  stores: Readonly<Record<string, () => Promise<ChaosStore>>>,
+): void {
+  test.each(Object.entries(stores))(
     'run all work once and in order during a deploy and a rollback on %s',
     { timeout: DEPLOYS_MS },
-    async (storeName, openStore) => {
+    async (_, openStore) => {
+      const folder = await ServerFolder.make('deploy')
       const store = await openStore()
-      const ledger = join(folder.path, `${storeName}-ledger`)
+      const ledger = join(folder.path, 'ledger')
       writeFileSync(ledger, '')
-      const kinds = (Object.keys(PARTS) as Kind[]).filter((kind) => kind !== 'transaction' || storeName !== 'redis')
+      const hasTransactions = !store.url.startsWith('redis')
+      const kinds = (Object.keys(PARTS) as Kind[]).filter((kind) => kind !== 'transaction' || hasTransactions)
       const fleet = new Fleet(store, ledger, kinds)
       onTestFinished(async () => {
         await fleet.kill()
         await store.stop()
+        await folder.remove()
       })
 
       // The previous release creates the store.

@@ -21,6 +21,10 @@ export interface Deployment {
   readonly redis?: RedisServer
 }
 
+interface PostgresDeployment extends Deployment {
+  readonly server: PostgresServer
+}
+
 async function redisVersion(server: RedisServer): Promise<string> {
   const info = String(await server.command('INFO', 'server'))
   // Valkey also reports a `redis_version`, for compatibility.
@@ -45,14 +49,14 @@ async function cluster(stage: Stage): Promise<Deployment> {
   return { url: started.url.replace('//', '//holdfast:secret@'), version: `${[...versions].join(', ')} (Cluster)` }
 }
 
-async function postgres(stage: Stage): Promise<Deployment & { readonly server: PostgresServer }> {
+async function postgres(stage: Stage): Promise<PostgresDeployment> {
   const server = await PostgresServer.start()
   stage.defer(() => server.stop())
   const [row] = await server.query<{ server_version: string }>('SHOW server_version')
   return { url: server.url, version: `PostgreSQL ${row?.server_version}`, server }
 }
 
-async function pgBouncer(stage: Stage, mode: 'transaction' | 'session'): Promise<Deployment> {
+async function pgBouncer(stage: Stage, mode: 'transaction' | 'session'): Promise<PostgresDeployment> {
   const { program } = await findService('pgbouncer')
   const { server, version } = await postgres(stage)
   const [folder, port] = await Promise.all([ServerFolder.make('pgbouncer'), freePort()])
@@ -80,6 +84,7 @@ async function pgBouncer(stage: Stage, mode: 'transaction' | 'session'): Promise
   return {
     url: server.urlOf({ port, parameters: { pooler: mode } }),
     version: `${version} behind ${pooler} (${mode} pooling)`,
+    server,
   }
 }
 
