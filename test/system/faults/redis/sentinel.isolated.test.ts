@@ -143,6 +143,12 @@ function sentinelOf({ port }: { readonly port: number }, epoch: number, options:
   return stage.server({ ...options, config: [...view, ...(options.config ?? [])], args: ['--sentinel'] })
 }
 
+/** Starts a Sentinel that has seen a failover. It neither demotes the old primary nor tells that server's Sentinels. */
+function sentinelAfterFailover(old: RedisServer, next: RedisServer) {
+  const muted = ['SLAVEOF', 'PUBLISH', 'SUBSCRIBE', 'CLIENT'].map((name) => `sentinel rename-command main ${name} NONE`)
+  return sentinelOf(next, 1, { config: [`sentinel known-replica main 127.0.0.1 ${old.port}`, ...muted] })
+}
+
 /** Waits until the client has tried this Sentinel several more times. */
 async function isAskedAgain({ counters }: FaultProxy, counter: 'replies' | 'accepted' | 'refused'): Promise<void> {
   const before = counters[counter]
@@ -158,7 +164,7 @@ describe('Sentinels that disagree', () => {
     const [old, next] = await Promise.all([stage.server(), stage.server()])
     const [behind, current] = [
       await stage.proxy(await sentinelOf(old, 0)),
-      await stage.proxy(await sentinelOf(next, 1)),
+      await stage.proxy(await sentinelAfterFailover(old, next)),
     ]
     return { old, next, behind, current, url: urlOf([behind, current]) }
   }
@@ -176,6 +182,15 @@ describe('Sentinels that disagree', () => {
     current.set('pass')
     await expectEventually(() => connectionsTo(old)).toEqual([])
     await expectStoredOn(next, hf)
+  })
+
+  it('ignores a higher epoch from the Sentinel of another deployment', async () => {
+    const [own, other] = await Promise.all([stage.server(), stage.server()])
+    const foreign = await stage.proxy(await sentinelOf(other, 5))
+    const hf = await stage.client(urlOf([await sentinelOf(own, 0), await sentinelOf(own, 0), foreign]))
+    await isAskedAgain(foreign, 'replies')
+    await expectStoredOn(own, hf)
+    expect(await connectionsTo(other)).toEqual([])
   })
 
   it('does not return to the old primary when only a Sentinel that is behind answers', async () => {
@@ -271,7 +286,7 @@ describe('the connection to a Sentinel', () => {
     const [old, next] = await Promise.all([stage.server(), stage.server()])
     const balancer = await stage.proxy(await sentinelOf(old, 0))
     const hf = await stage.client(urlOf([balancer]))
-    balancer.retarget(await sentinelOf(next, 1))
+    balancer.retarget(await sentinelAfterFailover(old, next))
     await expectEventually(() => connectionsTo(old)).toEqual([])
     await expectStoredOn(next, hf)
   })

@@ -1,6 +1,6 @@
 /**
  * Decides which server is the primary when Sentinels disagree. Every failover raises the `config-epoch`, so the answer
- * with the highest epoch is the newest.
+ * with the highest epoch is the newest. Epochs are comparable only within one deployment.
  */
 import { addressOf, type Endpoint } from '../location.ts'
 
@@ -13,6 +13,8 @@ export interface Answer extends Endpoint {
   /** `up` if the Sentinel has seen this server act as a primary, and `down` if it cannot reach the server. */
   readonly health: 'up' | 'down' | 'unknown'
   readonly sentinelId?: string | undefined
+  /** The addresses of the servers that the Sentinel monitors with this primary. Read only with a higher epoch. */
+  readonly servers?: readonly string[]
 }
 
 /** The last answer of each configured Sentinel, or null if it did not answer. */
@@ -29,7 +31,7 @@ export const hasMajority = (server: Endpoint, answers: Answers): boolean =>
 
 /** Returns the primary to use from now on. It is null only if `current` is null and no Sentinel has answered. */
 export function choosePrimary(current: Answer | null, answers: Answers, state: ConnectionState): Answer | null {
-  const received = answers.filter((answer) => answer !== null).filter((answer) => !isLeftOver(answer, answers))
+  const received = credibleAnswers(current, answers, state)
   const epoch = Math.max(...received.map((answer) => answer.epoch))
   const newest = received.filter((answer) => answer.epoch === epoch)
   const [first] = newest
@@ -49,6 +51,22 @@ export function choosePrimary(current: Answer | null, answers: Answers, state: C
   // At one epoch, Sentinels can know one server by different addresses, and the client may not reach them all.
   if (state === 'failed') return nextAddress(newest, current) ?? current
   return state === 'lost' && epoch !== NO_EPOCH ? (same ?? first) : current
+}
+
+/**
+ * Leaves out the Sentinels of another deployment, which can have a listed address and the same name for its primary.
+ * A Sentinel that has seen a failover still lists the old primary, as a replica. That list can be reset or unreadable,
+ * so every answer counts if the primary cannot be reached and the other answers are no majority.
+ */
+function credibleAnswers(current: Answer | null, answers: Answers, state: ConnectionState): readonly Answer[] {
+  const received = answers.filter((answer) => answer !== null).filter((answer) => !isLeftOver(answer, answers))
+  const own = current ?? received.find((answer) => hasMajority(answer, answers)) ?? received[0]
+  if (own === undefined) return received
+  const knowsOwn = (answer: Answer): boolean => isSameAddress(answer, own) || !!answer.servers?.includes(addressOf(own))
+  const related = received.filter(
+    (answer) => answer.epoch <= own.epoch || knowsOwn(answer) || isRepointed(own, answer, answers),
+  )
+  return state === 'failed' && related.length * 2 <= answers.length ? received : related
 }
 
 /**

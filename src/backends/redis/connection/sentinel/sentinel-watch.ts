@@ -154,7 +154,7 @@ export class SentinelWatch {
   private async ask(index: number, isUrgent = false): Promise<Answer | null> {
     const sentinel = this.sentinels[index]
     if (sentinel === undefined || (sentinel.isPaused && !isUrgent)) return null
-    const answer = await sentinel.ask().catch((error: unknown) => {
+    const answer = await sentinel.ask(this.primary?.epoch ?? 0).catch((error: unknown) => {
       this.lastError = error
     })
     this.answers[index] = answer ?? null

@@ -47,7 +47,7 @@ export class Sentinel {
   }
 
   /** Rejects if the Sentinel does not answer in time, or does not know the primary. */
-  async ask(): Promise<Answer> {
+  async ask(knownEpoch: number): Promise<Answer> {
     this.requestsInFlight += 1
     try {
       const connection = await this.connect()
@@ -61,7 +61,13 @@ export class Sentinel {
         connection.send('SENTINEL', ['GET-MASTER-ADDR-BY-NAME', this.primaryName]),
       ])
       if (!Array.isArray(address)) throw new Error(`${this.target.server} monitors no primary with this name`)
-      return { ...answerOf(String(address[0]), String(address[1]), readFields(state)), sentinelId: id?.toString() }
+      const fields = readFields(state)
+      const answer = { ...answerOf(String(address[0]), String(address[1]), fields), sentinelId: id?.toString() }
+      if (answer.epoch <= knownEpoch) return answer
+      // Until a failover has ended, the old primary is in the reply of MASTER. It is then among the replicas.
+      const replicas = await connection.send('SENTINEL', ['REPLICAS', this.primaryName]).catch(nullIfRefused)
+      const servers = [fields, ...(Array.isArray(replicas) ? replicas.map(readFields) : [])]
+      return { ...answer, servers: servers.map(addressIn) }
     } catch (error) {
       this.requestsLeft = 0
       throw this.withoutAdvice(error)
@@ -133,6 +139,9 @@ function healthOf(state: ReadonlyMap<string, string>): Answer['health'] {
   const isPrimary = state.get('flags') === 'master' && state.get('role-reported') === 'master'
   return isPrimary && state.get('runid') ? 'up' : 'unknown'
 }
+
+const addressIn = (fields: ReadonlyMap<string, string>): string =>
+  addressOf({ host: fields.get('ip') ?? '', port: Number(fields.get('port')) })
 
 function readFields(reply: RedisReply): ReadonlyMap<string, string> {
   const words = Array.isArray(reply) ? reply.map(String) : []

@@ -11,13 +11,15 @@ const HEALTH = { '!': 'down', '~': 'unknown' } as const
 
 /**
  * `a1` is host `a` at epoch 1, `a?` is host `a` without an epoch, and `-` is no answer. A following `!` means that the
- * server is down, `~` that its role is unconfirmed, and a letter is the Sentinel's id.
+ * server is down, `~` that its role is unconfirmed, and a letter is the Sentinel's id. The Sentinel of host `x`
+ * lists no other server, like that of another deployment.
  */
 function answerOf([host = '', epoch, mark = '']: string): Answer | null {
   if (host === '-') return null
   const health = HEALTH[mark as keyof typeof HEALTH] ?? 'up'
   const sentinelId = /\w/.test(mark) ? mark : undefined
-  return { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch), health, sentinelId }
+  const servers = host === 'x' ? [] : ['a:6379', 'b:6379', 'c:6379']
+  return { host, port: 6379, epoch: epoch === '?' ? NO_EPOCH : Number(epoch), health, sentinelId, servers }
 }
 
 test.each<[string, string, string, ConnectionState, string]>([
@@ -25,6 +27,15 @@ test.each<[string, string, string, ConnectionState, string]>([
   ['starts with the highest epoch, even of a minority', '-', 'a0 a0 b1', 'lost', 'b1'],
   ['starts with the first Sentinel at equal epochs', '-', '- a0 b0', 'lost', 'a0'],
   ['follows a higher epoch of one Sentinel', 'a0', 'a0 b1 a0', 'open', 'b1'],
+  ['follows a higher epoch of the only Sentinel that answers', 'a0', '- b1 -', 'open', 'b1'],
+  ['starts with the majority against another deployment', '-', 'x5 a0 a0', 'lost', 'a0'],
+  ['starts with the first Sentinel against another deployment', '-', 'a0 x5', 'lost', 'a0'],
+  ['stays if only another deployment answers', 'a0', '- - x5', 'open', 'a0'],
+  ['stays if another deployment answers at its only address', 'a0y', 'x5z', 'open', 'a0y'],
+  ['follows its own failover beside another deployment', 'a0', 'a0 b1 x5', 'open', 'b1'],
+  ['waits for its own failover beside another deployment', 'a0', 'a0! a0! x5', 'failed', 'a0!'],
+  ['follows all Sentinels to a primary that lists no other server', 'a0', 'x1 x1 x1', 'open', 'x1'],
+  ['leaves a failed primary for one that lists no other server', 'a0', 'a0! x1 -', 'failed', 'x1'],
   ['stays if no Sentinel answers', 'b1', '- - -', 'open', 'b1'],
   ['stays if a majority is behind', 'b1', '- a0 a0', 'open', 'b1'],
   ['returns to the same primary if a majority is behind', 'b1', '- a0 a0', 'lost', 'b1'],
