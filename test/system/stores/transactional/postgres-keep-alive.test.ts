@@ -22,6 +22,8 @@ let server: PostgresServer
 const stage = new Stage()
 beforeAll(async () => {
   server = await PostgresServer.start()
+  await server.query(`CREATE ROLE impatient SUPERUSER LOGIN;
+    ALTER ROLE impatient SET tcp_user_timeout = '2s'; ALTER ROLE impatient SET tcp_keepalives_idle = 600`)
 })
 afterEach(() => stage.clear())
 afterAll(() => server.stop())
@@ -121,6 +123,12 @@ describe.each(Object.entries(LIBRARIES))('a step with %s', (_, openAt) => {
       return ask(tx, "SELECT current_setting('transaction_isolation')")
     }
     expect(await runStep(openAt(server.url), { run })).toBe('serializable')
+  })
+
+  it("has none if only the transaction's role has a tcp_user_timeout", async () => {
+    const transaction = openAt(server.urlOf({ user: 'impatient' }))
+    const run = (tx: unknown) => ask(tx, 'SHOW tcp_keepalives_idle')
+    expect([await runStep(transaction, { run }), await runStep(transaction, { run })]).toEqual(['600', '600'])
   })
 
   it('runs once, without keep-alives, if the server refuses a setting', async () => {
