@@ -115,7 +115,7 @@ export class LeaseThread {
       else if (message.kind === 'refused') this.giveUp(message.message)
     })
     // The first job may block the event loop before the thread asks.
-    void this.sendLogin()
+    void this.sendLogin(true)
     worker.once('exit', () => onEnd(null))
   }
 
@@ -131,14 +131,14 @@ export class LeaseThread {
   }
 
   /** Sends nothing if the credentials cannot be read. The thread asks again later. */
-  private async sendLogin(): Promise<void> {
+  private async sendLogin(isEarly = false): Promise<void> {
     const { login, timers } = this.options
     if (login === undefined || this.isReadingLogin) return
     this.isReadingLogin = true
     // A token function that hangs must not keep the process alive.
     const background: Timers = { ...timers, set: (callback, delayMs) => timers.set(callback, delayMs, true) }
     try {
-      this.post({ kind: 'login', login: await readInTime(login, CONNECT_LIMIT_MAX_MS, background) })
+      this.post({ kind: 'login', login: await readInTime(() => login(isEarly), CONNECT_LIMIT_MAX_MS, background) })
     } catch (error) {
       this.warnOfLogin(toFailure(error).message)
     } finally {

@@ -10,7 +10,11 @@ export interface Login {
   readonly password: string | undefined
 }
 
-export type ReadLogin = () => Login | Promise<Login>
+/**
+ * `isEarly` means that no connection needs the credentials yet. The last token is then returned in place of a new one,
+ * because a password function can be slow, and would keep a short process from exiting.
+ */
+export type ReadLogin = (isEarly?: boolean) => Login | Promise<Login>
 
 /** Resolves a password option, which is a string or a possibly asynchronous function of `args`. */
 export async function resolvePassword(source: unknown, ...args: readonly unknown[]): Promise<string | undefined> {

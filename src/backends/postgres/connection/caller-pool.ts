@@ -7,6 +7,7 @@ import { invalidArgument } from '../../../core/errors.ts'
 import type { Deadlines } from '../../../core/time/deadlines.ts'
 import { checkHostDurability } from '../../shared/host-durability.ts'
 import { type ClientSource, PoolBorrower } from './client-source.ts'
+import { rememberLogin } from './last-login.ts'
 import {
   addressOf,
   BATCH_LEASE_MIN_MAX,
@@ -126,8 +127,10 @@ export class CallerPool implements ClientSource {
     this.listeners.add(listener)
   }
 
-  connect(): Promise<PoolClient> {
-    return this.borrower.take()
+  async connect(): Promise<PoolClient> {
+    const client = await this.borrower.take()
+    rememberLogin(this.pool, client)
+    return client
   }
 
   /** The application's pool chooses its own server. */

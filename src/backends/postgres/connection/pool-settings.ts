@@ -5,6 +5,7 @@
 import { Client, type ClientConfig, type Pool } from 'pg'
 import { type ReadLogin, resolvePassword } from '../../shared/login.ts'
 import { uncloneableOption } from '../../shared/uncloneable-option.ts'
+import { lastLoginOf } from './last-login.ts'
 import type { Target } from './location.ts'
 import type { DriverTls } from './tls.ts'
 
@@ -88,7 +89,9 @@ function plainTls(ssl: TlsOptions, skipsHostCheck: boolean): TlsOptions {
 
 /** Returns a function that reads the pool's current user and password, which may be a short-lived token. */
 export function loginOfPool(pool: Pool): ReadLogin {
-  return async () => {
+  return async (isEarly) => {
+    const last = isEarly ? lastLoginOf(pool) : undefined
+    if (last !== undefined) return last
     const parameters = parametersOf(pool, pool.options)
     return { username: parameters.user, password: await resolvePassword(parameters.password, parameters) }
   }

@@ -4,7 +4,7 @@
  */
 import type { RedisOptions } from 'ioredis'
 import { invalidArgument } from '../../../core/errors.ts'
-import { type Login, resolvePassword } from '../../shared/login.ts'
+import { type Login, type ReadLogin, resolvePassword } from '../../shared/login.ts'
 import { type ClientOptions, type ClientSettings, parseClientOptions } from './client-options.ts'
 import { DRIVER_OPTIONS, type Endpoint, endpointOf, type RedisLocation } from './location.ts'
 
@@ -39,7 +39,7 @@ function readClientLocation(client: RedisClient): ClientLocation {
   const sentinels = options.sentinels ?? []
   return {
     ...readSettings(options),
-    login: () => readLogin(client.options),
+    login: loginOf(() => client.options),
     topology: sentinels.length > 0 ? 'sentinel' : 'single',
     endpoints:
       sentinels.length > 0
@@ -61,7 +61,7 @@ function clusterLocation(nodes: readonly unknown[], client: RedisClient): Client
   const { driver, ...settings } = readSettings(options.redisOptions ?? {})
   return {
     ...settings,
-    login: () => readLogin(options.redisOptions ?? {}),
+    login: loginOf(() => options.redisOptions ?? {}),
     topology: 'cluster',
     endpoints: nodes.map(startupNode),
     database: 0,
@@ -85,8 +85,14 @@ function readSettings(options: RedisOptions): Omit<ClientLocation, 'topology' | 
  * Reads the current credentials. Applications with token passwords update the options, or set a function that fetches
  * one.
  */
-async function readLogin({ username, password }: RedisOptions): Promise<Login> {
-  return { username: username ?? undefined, password: await resolvePassword(password) }
+function loginOf(readOptions: () => RedisOptions): ReadLogin {
+  let last: Login | undefined
+  return async (isEarly) => {
+    const { username, password } = readOptions()
+    if (isEarly && typeof password === 'function' && last !== undefined) return last
+    last = { username: username ?? undefined, password: await resolvePassword(password) }
+    return last
+  }
 }
 
 /** A node is given as a port, as `host:port` or a URL, or as an object. */

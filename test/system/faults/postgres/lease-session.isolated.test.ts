@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from '
 import { rejection } from '../../../support/event.ts'
 import { expectEventually } from '../../../support/expect-eventually.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
+import { silent } from '../../../support/silent.ts'
 
 // Guarantees: L10.
 
@@ -96,6 +97,19 @@ it('opens no session with maxBlocked: 0', async () => {
   await hf.worker({ handlers, lease: '1s', maxBlocked: 0 })
   await (await hf.enqueue(defineJob('task'), undefined, { delay: '500ms' })).result()
   expect([await keeperOf(hf), await sessions()]).toEqual(['main', []])
+})
+
+it('asks for no token before the thread connects, because a slow one would delay the exit', async () => {
+  const password = vi.fn(() => LOGIN.password)
+  const pool = new Pool({ ...address(), user: 'app', password, max: 1, idleTimeoutMillis: 0 })
+  onTestFinished(() => pool.end())
+  const hf = await connect(pool, { pool: { listen: false }, logger: silent })
+  onTestFinished(() => hf.close())
+  password.mockClear()
+  // The thread starts with the worker. Its own request is a message, which cannot arrive within the same tick.
+  const callsAtStart = new Promise((resolve) => process.once('worker', () => resolve(password.mock.calls.length)))
+  await hf.worker({ handlers })
+  expect(await callsAtStart).toBe(0)
 })
 
 it('reconnects without a renewal after both user and password have rotated', async () => {

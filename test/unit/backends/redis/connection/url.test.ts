@@ -192,6 +192,15 @@ describe("a caller's client", () => {
     ])
   })
 
+  test('provides its last token if no connection needs a new one', async () => {
+    const client = new Redis({ lazyConnect: true })
+    let tokens = 0
+    Object.assign(client.options, { password: () => `token-${++tokens}` })
+    const { login } = locationOfClient(client)
+    const logins = [await login?.(), await login?.(true), await login?.()]
+    expect(logins.map((each) => each?.password)).toEqual(['token-1', 'token-1', 'token-2'])
+  })
+
   test('is rejected if it has a key prefix', () => {
     const client = new Redis({ keyPrefix: 'app:', lazyConnect: true })
     expect(() => locationOfClient(client)).toThrow(/keyPrefix/)
