@@ -105,7 +105,16 @@ export class Connection {
 
   /** Connects to a Sentinel, whose user may be denied every command of the handshake. */
   openWithoutHandshake(): Promise<void> {
-    return this.openWith(() => this.redis.connect())
+    return this.openWith(async ({ username, password }) => {
+      await this.redis.connect()
+      if (!username && !password) return
+      // A Sentinel without a password is accepted. The driver's own login would print a warning for each connection.
+      await this.send('AUTH', [...(username ? [username] : []), password ?? ''], this.openMs).catch(
+        (error: unknown) => {
+          if (!isUnknownCommand(error)) throw error
+        },
+      )
+    })
   }
 
   private async openWith<T>(connect: (login: Login) => Promise<T>): Promise<T> {

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { Redis, type RedisOptions } from 'ioredis'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { block } from '../../../support/block.mjs'
 import { eventually, gate, rejection, retryUntil, within } from '../../../support/event.ts'
 import { expectEventually } from '../../../support/expect-eventually.ts'
@@ -305,6 +305,14 @@ describe('the connection to a Sentinel', () => {
     sentinel.reset()
     await expectEventually(() => connectionsTo(old)).toEqual([])
     await expectStoredOn(next, hf)
+  })
+
+  it('prints nothing if the Sentinel does not need its password', async () => {
+    const warn = vi.spyOn(console, 'warn')
+    stage.defer(async () => warn.mockRestore())
+    const primary = await stage.server()
+    await expectStoredOn(primary, await clientOf(await sentinelOf(primary, 0), { sentinelPassword: 'unused' }))
+    expect(warn).not.toHaveBeenCalled()
   })
 
   it('uses TLS for the Sentinel and the primary, and translates the address with natMap', async () => {

@@ -34,9 +34,8 @@ export class Sentinel {
     this.primaryName = driver.name ?? ''
     this.target = {
       server: addressOf(endpoint),
-      // The driver logs in, because it accepts a Sentinel that has no password.
-      driver: { ...endpoint, username, password, tls, family },
-      login: () => ({ username: undefined, password: undefined }),
+      driver: { ...endpoint, tls, family },
+      login: () => ({ username, password }),
       database: 0,
     }
   }
