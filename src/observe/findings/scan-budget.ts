@@ -7,7 +7,7 @@ import { ReadBudget } from '../read-budget.ts'
 /** A `brief` or `continued` scan stops at a bound, and the client's next check resumes it. A `complete` one pauses. */
 export type ScanMode = 'brief' | 'continued' | 'complete'
 
-const ORDINARY_JOBS = 50_000
+export const ORDINARY_JOBS = 50_000
 /** The counts of a check may have stopped at this number. */
 const EXACT_COUNT = 10_000
 /** No later check resumes a brief scan, so a larger share would not complete it either. */
@@ -19,7 +19,18 @@ const UNFINISHED = JOB_STATES.filter((state) => !isTerminal(state))
 const unfinishedIn = (queues: readonly QueueStats[]): number =>
   queues.flatMap(({ counts }) => UNFINISHED.map((state) => counts[state])).reduce((sum, count) => sum + count, 0)
 
-export async function isHugeBacklog(queues: readonly QueueStats[], backend: BackendActor): Promise<boolean> {
+const answers = new WeakMap<readonly QueueStats[], Promise<boolean>>()
+
+/** Recounts at most once for the same `queues`. */
+export function isHugeBacklog(queues: readonly QueueStats[], backend: BackendActor): Promise<boolean> {
+  const isHuge = answers.get(queues) ?? exceedsOrdinary(queues, backend)
+  answers.set(queues, isHuge)
+  // The dashboard retries a failed check with the same cached counts.
+  isHuge.catch(() => answers.delete(queues))
+  return isHuge
+}
+
+async function exceedsOrdinary(queues: readonly QueueStats[], backend: BackendActor): Promise<boolean> {
   const total = unfinishedIn(queues)
   const large = queues.filter((stats) => unfinishedIn([stats]) > EXACT_COUNT)
   if (total > ORDINARY_JOBS || large.length === 0) return total > ORDINARY_JOBS

@@ -2,7 +2,7 @@
  * Checks an old backlog in 200 queues in virtual time. The store takes time for the jobs that it scans, and the tests
  * add up that time.
  */
-import { type ConnectOptions, defineJob } from 'holdfast'
+import { type ConnectOptions, defineJob, HoldfastError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { checkFindings, readAllWorkers } from '../../support/port.ts'
 import { heartbeatOf } from '../../support/protocol.ts'
@@ -62,7 +62,7 @@ async function stageBacklog(jobsPerQueue: number, latencyMs = 0, scans: Record<s
       (await checkFindings(hf, { workers: readAllWorkers(hf), queues: hf.queues() }, [], isStrict)).map(
         ({ status, name }) => `${status} ${name}`,
       )
-    return { hf, link, shareOf, doctor, check: () => done(hf.findings()) }
+    return { hf, link, process, shareOf, doctor, check: () => done(hf.findings()) }
   }
   /** Announces an idle worker for all queues, which makes each backlog a stalled one. */
   const announce = (status = {}) =>
@@ -86,6 +86,14 @@ describe('an ordinary backlog', () => {
     expect(findings.partial).toBe(false)
     expect(ofKind(findings, 'parent_failed')).toHaveLength(1)
     expect(ofKind(findings, 'jobs_stalled')).toHaveLength(QUEUES.length)
+  })
+
+  it('is checked anew and without a pause in each call of a loop', async () => {
+    const { hf, shareOf } = await stageBacklog(240)
+    const loop = async () => {
+      for (let call = 0; call < 100; call += 1) expect((await hf.findings()).partial).toBe(false)
+    }
+    expect(await shareOf(loop)).toBeGreaterThan(0.5)
   })
 
   it('reads the usage of limited queues only, one queue per call', async () => {
@@ -176,7 +184,22 @@ describe('many old jobs', () => {
       for (let call = 0; call < calls; call += 1) await Promise.all([hf.findings(), hf.findings()])
     }
     await shareOf(() => loop(10))
-    expect(await shareOf(() => loop(10))).toBeLessThan(0.06)
+    expect(await shareOf(() => loop(1_000))).toBeLessThan(0.06)
+  })
+
+  it('delay no call of such a loop by a second, and the list that it repeats is partial', async () => {
+    const { hf, link, done, process } = await stageBacklog(300)
+    const seen = new Set<string>()
+    for (let call = 0; call < 40; call += 1) {
+      const startedAt = process.monotonic()
+      link.calls.length = 0
+      const [findings, endedAt] = await done(hf.findings().then((list) => [list, process.monotonic()] as const))
+      expect(endedAt - startedAt).toBeLessThan(1_000)
+      if (!link.calls.includes('queue.stats')) seen.add(`${findings.partial} ${ofKind(findings, 'no_worker').length}`)
+    }
+    expect([...seen]).toEqual([`true ${QUEUES.length}`])
+    link.before = () => Promise.reject(new HoldfastError('STORE_DENIED', 'refused'))
+    await expect(done(hf.findings())).rejects.toMatchObject({ code: 'STORE_DENIED' })
   })
 
   it('take under 5 % of the time for the gauge, which finds the rare job', async () => {
