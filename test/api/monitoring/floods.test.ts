@@ -1,4 +1,5 @@
 /** Stages a flood of bulk jobs ahead of a prompt job type in virtual time, beside waits that are intended. */
+import { once } from 'node:events'
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
 import { stage } from './stage.ts'
@@ -44,6 +45,24 @@ it('reports a flood for as long as it lasts', async () => {
   const { kindsAfter } = await flood()
   for (const minutes of [55, 5, 5, 30]) expect(await kindsAfter(minutes)).toEqual(['jobs_blocked'])
   expect(await kindsAfter(7)).toEqual([])
+})
+
+it('does not count the run time of a released job as its wait', async () => {
+  const { hf, connect, add, done, sleep, pass } = await stage()
+  const untilAborted = ({ signal }) => once(signal, 'abort').then(() => signal.throwIfAborted())
+  const handlers = [handle(bulk, () => sleep(6 * MINUTE)), handle(urgent, (n, ctx) => n === 1 && untilAborted(ctx))]
+  const start = async (own) => done((await connect()).hf.worker({ handlers: own, concurrency: 1 }))
+  await start(handlers)
+  await add(bulk, 10)
+  await pass(1_000)
+  const previous = await start(handlers.slice(1))
+  await add(urgent, 2)
+  await pass(15 * MINUTE)
+  await done(previous.stop({ deadline: '1s' }))
+  await pass(MINUTE)
+  expect(await hf.findings()).toEqual([])
+  await pass(12 * MINUTE)
+  expect(await hf.findings()).toMatchObject([{ kind: 'jobs_blocked', text: expect.stringContaining('waited 13 min') }])
 })
 
 it('reports a flood although a heartbeat shows a free slot', async () => {

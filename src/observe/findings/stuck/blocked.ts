@@ -45,7 +45,7 @@ async function selectLate(jobs: readonly StoredJob[], evidence: Evidence): Promi
   for (const job of jobs) {
     if (!(await isWaiting(job, evidence))) continue
     const attempts = await evidence.attemptsOfType(job, LONG_WAIT_MS)
-    if (isUnusual(nowMs - job.runAt, attempts)) late.push(job)
+    if (isUnusual(nowMs - readyAt(job), attempts)) late.push(job)
     if (attempts.length > 0 || nowMs - baselineStart(job) > HISTORY_MS) continue
     if ((await evidence.typesIn(job.queue, STUCK_MS)).length > 0) unknown.push(job)
   }
@@ -55,10 +55,14 @@ async function selectLate(jobs: readonly StoredJob[], evidence: Evidence): Promi
   const history = byType(buckets)
   const baselineOf = (job: StoredJob): SeriesNumbers =>
     sumBuckets((history.get(typeKey(job)) ?? []).filter(({ at }) => at >= baselineStart(job)))
-  return [...late, ...unknown.filter((job) => isUnusual(nowMs - job.runAt, baselineOf(job)))]
+  return [...late, ...unknown.filter((job) => isUnusual(nowMs - readyAt(job), baselineOf(job)))]
 }
 
-const baselineStart = ({ runAt }: StoredJob): number => runAt - LONG_WAIT_MS - HISTORY_BUCKET_MS
+/** A released job keeps its `runAt`, but has not waited while it ran. */
+const readyAt = ({ runAt, startedAt, updatedAt }: StoredJob): number =>
+  startedAt !== null && startedAt >= runAt ? updatedAt : runAt
+
+const baselineStart = (job: StoredJob): number => readyAt(job) - LONG_WAIT_MS - HISTORY_BUCKET_MS
 
 const byType = (buckets: readonly SeriesBucket[]) =>
   groupBy(
@@ -67,7 +71,7 @@ const byType = (buckets: readonly SeriesBucket[]) =>
   )
 
 async function isWaiting(job: StoredJob, evidence: Evidence): Promise<boolean> {
-  const waitedMs = evidence.nowMs - job.runAt
+  const waitedMs = evidence.nowMs - readyAt(job)
   if (job.state !== 'queued' || job.partition !== null || waitedMs < STUCK_MS) return false
   if ((await evidence.attemptsOfType(job, STUCK_MS)).length > 0) return false
   const policy = await evidence.policyOf(job)
@@ -96,7 +100,7 @@ function behindLongJobs(job: StoredJob, holders: readonly StoredJob[], { nowMs }
   const runMs = ({ startedAt }: StoredJob): number => nowMs - (startedAt ?? nowMs)
   const [oldest] = holders
   if (oldest === undefined || holders.some((each) => runMs(each) < STUCK_MS)) return []
-  const text = `has waited ${formatDuration(nowMs - job.runAt)} for a slot, while ${oldest.type} has run for ${formatDuration(runMs(oldest))} on ${oldest.workerId}`
+  const text = `has waited ${formatDuration(nowMs - readyAt(job))} for a slot, while ${oldest.type} has run for ${formatDuration(runMs(oldest))} on ${oldest.workerId}`
   return stuck(job, 'jobs_blocked', text)
 }
 
@@ -110,7 +114,7 @@ async function behindFlood(
   const { nowMs } = evidence
   const context = { nowMs, workers: capableWorkers(job, evidence), isPaused: false, ahead: null, limits: null }
   if (blockersOf(evidence.toRecord(job), context).some(({ kind }) => kind !== 'busy')) return []
-  const text = `has waited ${formatDuration(nowMs - job.runAt)} for a slot, while ${type} jobs hold the slots`
+  const text = `has waited ${formatDuration(nowMs - readyAt(job))} for a slot, while ${type} jobs hold the slots`
   return stuck(job, 'jobs_blocked', text).map((each) => ({ job, finding: { ...each.finding, advice: FLOOD_ADVICE } }))
 }
 
@@ -125,7 +129,7 @@ async function drainingType(job: StoredJob, evidence: Evidence): Promise<string 
   const capable = capableWorkers(job, evidence)
   const ahead = (await evidence.typesIn(job.queue, STUCK_MS)).filter(
     (point) =>
-      (quantileIn(point.numbers, 'wait', 1) ?? 0) >= (evidence.nowMs - job.runAt) / 2 &&
+      (quantileIn(point.numbers, 'wait', 1) ?? 0) >= (evidence.nowMs - readyAt(job)) / 2 &&
       capable.some((worker) => mayRun(worker, point)),
   )
   return withMostSlotTime(ahead)?.type
