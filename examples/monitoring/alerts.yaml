@@ -34,20 +34,20 @@ groups:
           max by (namespace, hf_namespace) (last_over_time(holdfast_workers{state="live"}[5m]))
           unless on (namespace, hf_namespace) holdfast_workers
 
-      # Queues whose jobs wait on purpose. Beyond 200 queues, `other` stands for many, of which only one may be paused.
-      # Its oldest ready job leaves out the intended waits.
+      # The wait of each queue's oldest ready job. Beyond 200 queues, that of `other` leaves out the intended waits.
+      - record: holdfast:queue_wait
+        expr: |
+          max by (namespace, hf_namespace, queue) (holdfast_queue_unintended_wait_seconds)
+          or max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
+
+      # Queues whose jobs wait on purpose. If `other` stands for many queues, only one of them may be paused.
       - record: holdfast:queue_waits_as_intended
         expr: |
           max by (namespace, hf_namespace, queue) (holdfast_queue_paused) == 1
-          unless on (namespace, hf_namespace, queue) (
-            holdfast_queue_paused{queue="other"}
-            and on (namespace, hf_namespace, instance)
-              count by (namespace, hf_namespace, instance) (holdfast_queue_paused) > 200
-          )
-          or max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds{queue="other"}) == 0
+          unless on (namespace, hf_namespace, queue) holdfast_queue_unintended_wait_seconds
+          or max by (namespace, hf_namespace, queue) (holdfast_queue_unintended_wait_seconds) == 0
           and on (namespace, hf_namespace, queue) holdfast_queue_jobs{state="queued"} > 0
-          or max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
-            <= max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
+          or holdfast:queue_wait <= max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
 
       - alert: HoldfastNoWorker
         expr: |
@@ -82,10 +82,9 @@ groups:
       # A queue's expected wait replaces the 300 s.
       - alert: HoldfastJobsWait
         expr: |
-          max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
-          > (
+          holdfast:queue_wait > (
             max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
-            or 300 + 0 * max by (namespace, hf_namespace, queue) (holdfast_queue_oldest_ready_seconds)
+            or 300 + 0 * holdfast:queue_wait
           )
           unless on (namespace, hf_namespace, queue) holdfast:queue_wait_explained
           or max by (namespace, hf_namespace, queue) (last_over_time(holdfast_queue_oldest_ready_seconds[5m]))
@@ -160,11 +159,17 @@ groups:
           and on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastDeadLetters",alertstate="firing"}
           unless on (namespace, hf_namespace, queue, type) ALERTS{kind="failing",alertstate="firing"}
 
-      # The last 2 minutes show a recovery, so that the alert does not start after the outage.
+      # The last 2 minutes show a recovery, so that the alert does not start after the outage. A type that runs only
+      # every few minutes is judged by 10 minutes, once it has also failed before them.
       - alert: HoldfastAttemptsFail
         expr: |
-          sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[5m]))
-          / sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[5m])) > 0.2
+          (
+            sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[5m]))
+            / sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[5m])) > 0.2
+            or sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[10m]))
+            / sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[10m])) > 0.2
+            and sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[10m] offset 10m)) > 0
+          )
           unless sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"failed|dlq"}[2m]))
           / sum by (namespace, hf_namespace, queue, type) (rate(holdfast_attempts_total{outcome=~"completed|failed|dlq"}[2m])) < 0.05
           unless on (namespace, hf_namespace, queue, type) holdfast:type_failures_reported
@@ -188,10 +193,28 @@ groups:
           summary: "Steps of {{ $labels.type }} keep failing, and most of them do not recover"
           runbook: "docs/operations/runbooks.md#holdfaststepsfail"
 
-      # `for` is longer than the range, so that the leases of a single crash do not raise the alert.
+      # Queues whose crashed workers have another alert. A pending HoldfastJobsWait postpones the decision.
+      - record: holdfast:crash_reported
+        expr: |
+          sum by (namespace, hf_namespace, queue) (increase(holdfast_leases_expired_total[25m]))
+          and on (namespace, hf_namespace) (
+            max_over_time(ALERTS{alertname="HoldfastNoWorker",alertstate="firing"}[25m])
+            or max_over_time(ALERTS{kind="worker_silent",alertstate="firing"}[25m])
+          )
+          or max by (namespace, hf_namespace, queue) (
+            ALERTS{alertname="HoldfastJobsWait"}
+            or max_over_time(ALERTS{alertname="HoldfastJobsWait",alertstate="firing"}[25m])
+            or max_over_time(ALERTS{kind=~"no_worker|lease_expired",alertstate="firing"}[25m])
+          )
+
+      # The offset gives an outage time to raise its own alert.
       - alert: HoldfastLeasesExpire
-        expr: sum by (namespace, hf_namespace, queue) (increase(holdfast_leases_expired_total[15m])) > 3
-        for: 20m
+        expr: |
+          sum by (namespace, hf_namespace, queue) (increase(holdfast_leases_expired_total[15m] offset 7m)) > 3
+          unless on (namespace, hf_namespace, queue) (
+            holdfast:crash_reported
+            unless on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastLeasesExpire",alertstate="firing"}
+          )
         labels: { severity: warning }
         annotations:
           summary: "Leases in {{ $labels.queue }} keep expiring because workers crash or hang"

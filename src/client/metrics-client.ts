@@ -43,7 +43,7 @@ export function createMetrics(context: MetricsContext): Metrics {
   const { namespace, backend, clock, timers, topics, streams, runtimes, meter, attemptCounts, registry } = context
   const membership = new Membership(context)
   const budget = new ReadBudget(backend)
-  const ask: typeof backend.ask = (...call) => budget.spend(() => backend.ask(...call))
+  const ask: typeof backend.ask = (...call) => budget.charge(() => backend.ask(...call))
   const source = {
     budget,
     withStoreMetrics: context.withStoreMetrics,

@@ -43,7 +43,14 @@ export class ReadBudget {
    * Runs `read` now. `roundTrips` counts the requests that it sends one after another. A failed read is free, so that
    * the tool recovers promptly from an outage.
    */
-  async spend<T>(read: () => Promise<T>, roundTrips = 1): Promise<T> {
+  async spend<T>(read: () => Promise<T>, roundTrips?: number): Promise<T> {
+    const result = await this.charge(read, roundTrips)
+    await this.refundLatency()
+    return result
+  }
+
+  /** Like `spend`, for a caller with a deadline. It calls `refundLatency` after its last read. */
+  async charge<T>(read: () => Promise<T>, roundTrips = 1): Promise<T> {
     const { clock } = this.store
     const startedAt = clock.monotonic()
     const result = await read()
@@ -51,12 +58,12 @@ export class ReadBudget {
     if (this.#repaidAt < startedAt) this.#chargedTrips = 0
     this.#repaidAt = Math.max(this.#repaidAt, startedAt) + BUDGET_FACTOR * Math.min(COST_MAX_MS, Math.max(0, costMs))
     if (this.#latencyMs === null) this.#chargedTrips += roundTrips
-    if (this.#latencyMs === null && this.waitMs > 0) await this.#refundLatency()
     return result
   }
 
   /** Most tools never use up their allowance, so they need not measure the latency. */
-  async #refundLatency(): Promise<void> {
+  async refundLatency(): Promise<void> {
+    if (this.#latencyMs !== null || this.waitMs === 0) return
     // The first call may have to open a connection, or wait behind another read.
     const latencyMs = Math.min(await this.#ping(), await this.#ping())
     if (!Number.isFinite(latencyMs)) return

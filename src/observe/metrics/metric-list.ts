@@ -168,6 +168,10 @@ export const METRICS = {
     ['queue'],
     "The expectedWait of the queue's policy. Absent if it is not set",
   ),
+  holdfast_queue_unintended_wait_seconds: storeGauge(
+    ['queue'],
+    'Longest wait under other that no pause or expectedWait explains. Absent with up to 200 queues',
+  ),
   holdfast_queue_paused: storeGauge(['queue'], '1 if the queue is paused, otherwise 0'),
   holdfast_queue_demand: storeGauge(
     ['queue'],

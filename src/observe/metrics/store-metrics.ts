@@ -10,7 +10,7 @@ import type { TopicInfo } from '../../definitions/topic.ts'
 import type { ReadBudget } from '../read-budget.ts'
 import type { DemandInput, KeyReading } from './demand.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
-import { Counts, NAMES_MAX, Series } from './series.ts'
+import { Counts, NAMES_MAX, OTHER, Series } from './series.ts'
 
 /** A store that has to count jobs one by one stops at this number. */
 const COUNT_MAX = 100_000
@@ -70,11 +70,15 @@ export class StoreMetrics {
   async read(): Promise<Samples> {
     const { store, clock, timers } = this.#source
     let isUp = false
-    // The ping goes first, because it would time out behind a slow count on the same connection.
+    // The ping is sent first, because it would time out behind a slow count on the same connection. The count does not
+    // wait for the reply, because a distant store leaves time for only a few round trips.
     const refresh = async (): Promise<void> => {
-      await this.#source.ping()
-      isUp = true
+      // The first scrape has no previous count to report, so its count gets the pool's only open connection.
+      if (this.#lastCount === null && this.#isCountDue()) this.#startCount()
+      const ping = this.#source.ping()
       if (this.#isCountDue()) this.#startCount()
+      await ping
+      isUp = true
       await this.#counting
     }
     const timedOut = (): Error => new Error('the store did not respond in time')
@@ -107,8 +111,9 @@ export class StoreMetrics {
     try {
       const { samples, ...input } = await readSamples(this.#source)
       this.#lastCount = { ...start, samples }
-      const demand = await budget.spend(() => this.#source.demand(input), ROUND_TRIPS)
+      const demand = await budget.charge(() => this.#source.demand(input), ROUND_TRIPS)
       this.#lastDemand = { ...start, samples: new Map(demandSamples(demand)) }
+      await budget.refundLatency()
     } catch {
       for (const reading of [this.#lastCount, this.#lastDemand])
         if (reading !== null && reading.startedAt < start.startedAt) reading.maxAgeMs = MAX_AGE_MS.failed
@@ -122,15 +127,16 @@ async function readSamples(source: StoreSource): Promise<DemandInput & { readonl
   const readFleet = () => Promise.all([source.workers(), source.topics(), source.streams().catch(() => [])])
   const [queues, [workers, topics, streams]] = await Promise.all([
     source.queues({ atMost: COUNT_MAX }),
-    budget.spend(readFleet, ROUND_TRIPS),
+    budget.charge(readFleet, ROUND_TRIPS),
   ])
-  const keys = await budget.spend(() => source.keys(longestQueues(queues, topics)), ROUND_TRIPS).catch(() => null)
+  const keys = await budget.charge(() => source.keys(longestQueues(queues, topics)), ROUND_TRIPS).catch(() => null)
   // Without the expected waits, the alerts would fire for jobs that wait as intended.
   const policies = keys?.policies ?? (await source.keys([]).catch(() => null))?.policies ?? []
   const expectedWaits = new Map(policies.map(({ queue, expectedWaitMs }) => [queue, expectedWaitMs]))
   const samples = new Map([
-    ...queueSamples(queues, expectedWaits),
+    ...queueSamples(queues),
     ...expectedWaitSamples(queues, expectedWaits),
+    ...unintendedWaitSamples(queues, expectedWaits),
     ...(keys === null ? [] : blockedKeySamples(queues, keys)),
     ...workerSamples(workers),
     ...topicSamples(topics),
@@ -142,12 +148,12 @@ async function readSamples(source: StoreSource): Promise<DemandInput & { readonl
 type NamedSamples = readonly (readonly [MetricName, readonly Sample[]])[]
 type ExpectedWaits = ReadonlyMap<string, QueuePolicy['expectedWaitMs']>
 
-function queueSamples(queues: readonly QueueStats[], expectedWaits: ExpectedWaits): NamedSamples {
+function queueSamples(queues: readonly QueueStats[]): NamedSamples {
   const jobs = new Counts(['queue', 'state'])
   const oldest = new Counts(['queue'])
   const paused = new Counts(['queue'])
   const replayedJobs = new Counts(['queue'])
-  for (const [index, { queue, counts, due, replayed = 0, oldestReadyMs, paused: isPaused }] of queues.entries()) {
+  for (const { queue, counts, due, replayed = 0, oldestReadyMs, paused: isPaused } of queues) {
     for (const state of JOB_STATES) jobs.at(queue, state).value += counts[state]
     // Without a worker, nothing moves due jobs to `queued`. Alerts and autoscalers must see them anyway.
     for (const state of ['scheduled', 'retry_wait'] as const) {
@@ -156,10 +162,7 @@ function queueSamples(queues: readonly QueueStats[], expectedWaits: ExpectedWait
       jobs.at(queue, 'queued').value += count
     }
     replayedJobs.at(queue).value += replayed
-    const waitMs = oldestReadyMs ?? 0
-    const isIntended = isPaused || waitMs <= (expectedWaits.get(queue) ?? 0)
-    // An alert cannot apply the pause or expected wait of a queue that is grouped under `other`.
-    oldest.at(queue).raise(isIntended && index >= NAMES_MAX ? 0 : waitMs / 1_000)
+    oldest.at(queue).raise((oldestReadyMs ?? 0) / 1_000)
     paused.at(queue).raise(isPaused ? 1 : 0)
   }
   return [
@@ -183,6 +186,16 @@ function expectedWaitSamples(queues: readonly QueueStats[], expectedWaits: Expec
   }
   const samples = waits.samples(({ ms }, labels) => (ms > 0 ? [{ labels, value: ms / 1_000 }] : []))
   return [['holdfast_queue_expected_wait_seconds', samples]]
+}
+
+/** An alert cannot apply the pause or expected wait of a queue that is grouped under `other`, so this gauge does. */
+function unintendedWaitSamples(queues: readonly QueueStats[], expectedWaits: ExpectedWaits): NamedSamples {
+  if (queues.length <= NAMES_MAX) return []
+  const waitsMs = queues
+    .filter(({ queue, paused }, index) => !paused && (index >= NAMES_MAX || queue === OTHER))
+    .map(({ queue, oldestReadyMs }) => ((oldestReadyMs ?? 0) > (expectedWaits.get(queue) ?? 0) ? oldestReadyMs : 0))
+  const value = waitsMs.reduce<number>((longest, ms) => Math.max(longest, ms ?? 0), 0) / 1_000
+  return [['holdfast_queue_unintended_wait_seconds', [{ labels: { queue: OTHER }, value }]]]
 }
 
 function longestQueues(queues: readonly QueueStats[], topics: readonly TopicInfo[]): readonly string[] {

@@ -9,7 +9,13 @@ const refuse = () => Promise.reject(new HoldfastError('STORE_DENIED', 'refused')
 
 /** The store has one connection, on which each call takes `store.costMs(type)`. */
 async function stage(queueCount = 1, options: ConnectOptions = {}) {
-  const store = { costMs: (_type: string) => 0, fails: (_type: string) => false, busyMs: 0, calls: [] as string[] }
+  const store = {
+    costMs: (_type: string) => 0,
+    fails: (_type: string) => false,
+    latencyMs: 0,
+    busyMs: 0,
+    calls: [] as string[],
+  }
   let freeAt = 0
   const scene = virtualClient(
     (backend) => ({
@@ -19,6 +25,7 @@ async function stage(queueCount = 1, options: ConnectOptions = {}) {
         store.busyMs += store.costMs(type)
         freeAt = Math.max(freeAt, world.time) + store.costMs(type)
         if (freeAt > world.time) await new Promise<void>((resolve) => process.set(resolve, freeAt - world.time))
+        if (store.latencyMs > 0) await new Promise<void>((resolve) => process.set(resolve, store.latencyMs))
         return backend.call(type, request)
       },
     }),
@@ -111,13 +118,21 @@ it('gives the series other an expected wait only if all of its queues have one',
   expect(valueIn(await scrapeAfter(MINUTE), EXPECTED_WAIT, { queue: 'other' })).toBe(3_600)
 })
 
-it('leaves intended waits out of the oldest ready job only for the series other', async () => {
+it('reports the oldest ready job under other, and its wait without the intended ones', async () => {
   const { hf, done, scrapeAfter } = await stage(200)
   for (const queue of ['y', 'z']) await done(hf.enqueue('task', null, { queue }))
-  for (const queue of ['queue99', 'y']) await done(hf.pause(queue))
-  for (const queue of ['queue98', 'z']) await done(hf.setPolicy(queue, { expectedWait: '90s' }))
-  const oldestIn = (text: string) =>
-    ['queue98', 'queue99', 'other'].map((queue) => valueIn(text, 'holdfast_queue_oldest_ready_seconds', { queue }))
-  expect(oldestIn(await scrapeAfter(MINUTE))).toEqual([60, 60, 0])
-  expect(oldestIn(await scrapeAfter(MINUTE))).toEqual([120, 120, 120])
+  await done(hf.pause('y'))
+  await done(hf.setPolicy('z', { expectedWait: '90s' }))
+  const waitsIn = (text: string) =>
+    ['oldest_ready', 'unintended_wait'].map((name) =>
+      valueIn(text, `holdfast_queue_${name}_seconds`, { queue: 'other' }),
+    )
+  expect(waitsIn(await scrapeAfter(MINUTE))).toEqual([60, 0])
+  expect(waitsIn(await scrapeAfter(MINUTE))).toEqual([120, 120])
+})
+
+it('a distant store has its queue gauges in a scrape that has time for three requests in a row', async () => {
+  const { store, scrapeAfter } = await stage()
+  store.latencyMs = 280
+  expect(gaugesIn(await scrapeAfter(10 * MINUTE))).toContain('queue_oldest_ready_seconds')
 })

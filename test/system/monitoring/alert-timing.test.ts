@@ -73,6 +73,16 @@ describe('a gap in the scrapes', () => {
   })
 })
 
+it.each([
+  ['every 8 minutes', (minute: number) => Math.floor(minute / 8), { AttemptsFail: [21, 59] }],
+  ['once', (minute: number) => Number(minute >= 8), {}],
+])('judges a rare job type that fails %s', async (_name, failures, alerts) => {
+  const failed = (minute: number) => [
+    `holdfast_attempts_total{queue="q",type="t",outcome="failed"} ${failures(minute)}`,
+  ]
+  await expectMinutes(scrapesOf(failed), alerts)
+})
+
 it('honours the pause of a queue that is named other', async () => {
   const scrapes = scrapesOf((minute) => waiting(minute, 'other', 1), 0)
   await expectMinutes(scrapes, {})

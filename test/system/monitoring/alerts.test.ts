@@ -253,12 +253,12 @@ describe('the rules', () => {
   })
 
   it.each([
-    ['one crash', 1, []],
+    ['one crash', 1, [warning('LeasesExpire')]],
     ['repeated crashes', 4, [warning('LeasesExpire')]],
   ])('judge the expired leases of %s', async (_name, crashes, pages) => {
     const expired = (minute: number) => 50 * Math.min(crashes, Math.ceil(minute / 10))
     await expectPages(
-      scrapesOf(50, (minute) => [`holdfast_leases_expired_total{queue="q"} ${expired(minute)}`]),
+      scrapesOf(60, (minute) => [`holdfast_leases_expired_total{queue="q"} ${expired(minute)}`]),
       pages,
     )
   })
