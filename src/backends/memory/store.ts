@@ -40,7 +40,8 @@ import { changePolicy, demandLimitsOf, policyOf, restrictionsOf, usageOf } from 
 import { readOutputPage } from './live-output/chunks.ts'
 import { BacklogHistory } from './maintenance/backlog.ts'
 import { ClockMark, repairJobs } from './maintenance/clock.ts'
-import { deferredTypesIn, expire, expiryOf, maintain, purge, readFinished } from './maintenance/maintenance.ts'
+import { ExpiringRows } from './maintenance/expiring-rows.ts'
+import { deferredTypesIn, expire, maintain, purge, readFinished } from './maintenance/maintenance.ts'
 import { RetentionOwners } from './maintenance/retention-owners.ts'
 import { StoredValues } from './maintenance/values.ts'
 import { Series, Workers } from './maintenance/workers.ts'
@@ -54,6 +55,7 @@ export class MemoryStore {
   private readonly owners = new RetentionOwners({ now: () => this.clock.now() })
   private readonly jobs = new Map<JobId, JobRow>()
   private readonly running = new InFlightSet<JobRow>()
+  private readonly expiring = new ExpiringRows()
   private readonly queues = new Map<string, Queue>()
   private readonly jobsByIdempotencyKey = new Map<string, JobRow>()
   private readonly workers = new Workers()
@@ -77,6 +79,7 @@ export class MemoryStore {
     jobs: this.jobs,
     dependencies: this.dependencies,
     streams: this.streams,
+    expiring: this.expiring,
     running: this.running,
     queues: this.queues,
     owners: this.owners,
@@ -339,7 +342,7 @@ export class MemoryStore {
     if (row.definition.sequence !== undefined) this.sequences.onFinished(row, row.definition.sequence, isHeldByAck)
     const isRetentionOver = row.run.keepUntil !== null && row.run.keepUntil <= row.updatedAt
     if (isRetentionOver && !this.dependencies.parents.isPinned(row.definition.id, row.updatedAt)) this.forget(row)
-    else row.page?.markExpiring(expiryOf(row))
+    else this.expiring.add(row)
   }
 
   private forget(row: JobRow): void {
@@ -348,6 +351,7 @@ export class MemoryStore {
     if (sequence !== undefined) this.sequences.onRemoved(row, sequence)
     this.jobs.delete(id)
     this.queue(queue).index.remove(row)
+    this.expiring.delete(row)
     this.dependencies.parents.onRemoved(id)
     row.forget()
     const key = scopedIdempotencyKey(row.definition)

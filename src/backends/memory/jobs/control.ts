@@ -15,6 +15,7 @@ import {
   signalsAfter,
 } from '../../protocol/index.ts'
 import type { Dependencies } from '../dependencies/dependencies.ts'
+import type { ExpiringRows } from '../maintenance/expiring-rows.ts'
 import type { RetentionOwners } from '../maintenance/retention-owners.ts'
 import { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Streams } from '../streams/streams.ts'
@@ -26,6 +27,7 @@ import { type JobRow, recordAttempt } from './row.ts'
 export interface StoreAccess {
   readonly jobs: ReadonlyMap<JobId, JobRow>
   readonly running: InFlightSet<JobRow>
+  readonly expiring: ExpiringRows
   readonly queues: ReadonlyMap<string, Queue>
   readonly dependencies: Dependencies
   readonly streams: Streams

@@ -45,18 +45,12 @@ export class Page<Row extends IndexedRow> {
   readonly types = new Set<string>()
   /** A lower bound on the `runAt` of the queued rows. */
   readyFrom = Number.POSITIVE_INFINITY
-  /** A lower bound on the times at which the finished rows, or their outputs, expire. */
-  expiresFrom = Number.POSITIVE_INFINITY
   /** The dead letters that were replayed. */
   replayed: Set<Row> | null = null
 
   markReplayed(row: Row): void {
     this.replayed ??= new Set()
     this.replayed.add(row)
-  }
-
-  markExpiring(at: number): void {
-    if (at < this.expiresFrom) this.expiresFrom = at
   }
 
   /** Called with 1 after a row enters a state, and with -1 before it leaves the state. */
@@ -141,14 +135,6 @@ export class JobIndex<Row extends IndexedRow> {
       earliest = Math.min(earliest, page.readyFrom)
     }
     return earliest
-  }
-
-  /** Yields the rows whose `expiryOf` is at most `until`. The caller may change or remove them meanwhile. */
-  *expired(until: number, expiryOf: (row: Row) => number): Generator<Row, undefined> {
-    for (const page of this.pages.filter(({ expiresFrom }) => expiresFrom <= until)) {
-      for (const row of page.rows) if (isStored(row) && expiryOf(row) <= until) yield row
-      page.expiresFrom = Math.min(...page.rows.filter(isStored).map(expiryOf))
-    }
   }
 
   /** Yields the queued rows, oldest first. */

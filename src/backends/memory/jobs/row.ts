@@ -19,6 +19,7 @@ import { nextState } from '../../../core/job-machine.ts'
 import type { JobEventType } from '../../../core/machine-shape.ts'
 import type { OutputChunk, StoredLogLine } from '../../protocol/index.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
+import type { ExpiryPage } from '../maintenance/expiring-rows.ts'
 import type { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Page } from './job-index.ts'
 
@@ -47,6 +48,8 @@ class RunData {
   outputUntil: number | null = null
   /** When retention removes the job. Null means never. */
   keepUntil: number | null = null
+  /** The page of `ExpiringRows` that lists the row. */
+  expiryPage: ExpiryPage | null = null
   progress: Payload | null = null
   log: StoredLogLine[] | null = null
   emitted: OutputChunk[] | null = null

@@ -47,23 +47,15 @@ export function maintain(store: StoreAccess, request: Request<'store.maintain'>,
 export const deferredTypesIn = (queue: Queue): readonly QueueType[] =>
   queue.skippedTypes().map((type) => ({ queue: queue.name, type }))
 
-/** Returns when a job or its output expires, whichever is first, or Infinity. */
-export const expiryOf = ({ view }: JobRow): number =>
-  view.finishedAt === null ? Infinity : Math.min(view.keepUntil ?? Infinity, view.outputUntil ?? Infinity)
-
-function* expiredRows(queues: Iterable<Queue>, until: number): Generator<JobRow, undefined> {
-  for (const { index } of queues) yield* index.expired(until, expiryOf)
-}
-
 function prune(
-  { queues, dependencies: { parents }, forget, holdsSequence }: StoreAccess,
+  { queues, expiring, dependencies: { parents }, forget, holdsSequence }: StoreAccess,
   { limit, retentionCounts, pruneUntil = Infinity }: Request<'store.maintain'>,
   now: number,
 ) {
   let pruned = 0
   let outputsDropped = 0
   const until = Math.min(now, pruneUntil)
-  for (const row of expiredRows(queues.values(), until)) {
+  for (const row of expiring.expired(until)) {
     if (pruned + outputsDropped >= limit) break
     if (parents.isPinned(row.definition.id, now)) continue
     if (isPast(row.run.keepUntil, until)) {
@@ -72,6 +64,7 @@ function prune(
     } else {
       row.run.output = null
       row.run.outputUntil = null
+      if (row.run.keepUntil === null) expiring.delete(row)
       outputsDropped += 1
     }
   }
@@ -90,7 +83,7 @@ export function expire(store: StoreAccess, { ids, state }: Request<'job.expire'>
     const row = store.jobs.get(id)
     if (row?.state !== state || store.holdsSequence(row)) continue
     row.run.keepUntil = now
-    row.page?.markExpiring(now)
+    store.expiring.add(row)
   }
   return {}
 }
@@ -185,19 +178,26 @@ export function purge(
   return reply(null)
 }
 
-/** Returns the oldest finished jobs that exceed the retention count for their queue and state. */
+/**
+ * Returns the oldest finished jobs that exceed the retention count for their queue and state. The queue and state with
+ * the oldest job come first.
+ */
 function findExcessJobs(queues: Iterable<Queue>, counts: RetentionCounts, now: number): readonly JobRow[] {
-  return [...queues].flatMap(({ name, index }) => {
+  const groups = [...queues].flatMap(({ name, index }) => {
     const limits = countsIn(counts, name)
     if (limits === null) return []
     const stored = index.counts()
     return TERMINAL_STATES.flatMap((state) => {
       const excess = stored[state] - (limits[state] ?? Infinity)
-      if (excess <= 0) return []
-      return [...index.oldest(inState(state), -1)]
-        .sort((a, b) => finishOrder(a.updatedAt, now) - finishOrder(b.updatedAt, now) || a.sequence - b.sequence)
-        .slice(0, excess)
-        .filter((row) => limits.types?.includes(row.definition.type) ?? true)
+      return excess > 0 ? { rows: [...index.oldest(inState(state), -1)], excess, types: limits.types } : []
     })
   })
+  return groups
+    .sort((a, b) => (a.rows[0]?.sequence ?? 0) - (b.rows[0]?.sequence ?? 0))
+    .flatMap(({ rows, excess, types }) =>
+      rows
+        .sort((a, b) => finishOrder(a.updatedAt, now) - finishOrder(b.updatedAt, now) || a.sequence - b.sequence)
+        .slice(0, excess)
+        .filter((row) => types?.includes(row.definition.type) ?? true),
+    )
 }
