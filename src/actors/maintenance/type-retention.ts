@@ -11,7 +11,6 @@ import { RETENTION_MIN_MS } from '../../definitions/job-retention.ts'
 import { SCHEDULED_JOB_MIN_MS } from '../../definitions/retention.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { highestLimit, isLive, readPublishers } from './published-limits.ts'
-import { readActivityMarks } from './queue-activity.ts'
 
 type Publisher = Pick<Heartbeat, 'queues' | 'definitions'>
 
@@ -34,30 +33,12 @@ interface SweepContext {
   readonly clock: Clock
 }
 
-interface SweepResult {
-  /** The time that was spent on pages without a surplus job. */
-  readonly idleMs: number
-  /** For this long, another sweep finds a new surplus only if a job has finished. */
-  readonly settledMs: number
-}
-
-interface LastSweep extends SweepResult {
-  /** The limits, and the activity mark of the queue before the sweep. */
-  readonly basis: string
-  /** On the store's clock. */
-  readonly startedAt: number
-}
-
 const PAGE = { limit: 500, timeLimitMs: 200 } as const
 /** Stores have no index by type. A sweep rests this many times as long as it has spent reading the jobs that remain. */
 const REST_FACTOR = 50
 /** A sweep collects this multiple of a count before it sorts, so that a large count is not sorted for every page. */
 const SORT_FACTOR = 1.05
 const BRIEF_SWEEP_MS = 1_000
-/** An unchanged queue is still swept, because its activity mark can miss a job. The rests are then longer. */
-const UNCHANGED = { restMs: 3_600_000, restFactor: 60 * REST_FACTOR } as const
-
-const keyOf = ({ state, queue, type }: Rule): string => `${state}/${queue}/${type}`
 
 /** Returns the rules by a key that identifies their jobs. If workers disagree, the last one wins. */
 export function rulesOf(workers: readonly Publisher[]): ReadonlyMap<string, Rule> {
@@ -70,7 +51,7 @@ export function rulesOf(workers: readonly Publisher[]): ReadonlyMap<string, Rule
         if (dead?.count !== undefined || dead?.ageMs != null)
           rules.push({ queue, type, state: 'dlq', count: dead.count ?? Infinity, ageMs: dead.ageMs ?? Infinity })
       }
-  return new Map(rules.map((rule) => [keyOf(rule), rule]))
+  return new Map(rules.map((rule) => [`${rule.state}/${rule.queue}/${rule.type}`, rule]))
 }
 
 /**
@@ -94,18 +75,16 @@ function toCandidate({ id, finishedAt, metadata }: StoredJob, nowMs: number): Ca
   return { id, ageMs, mayExpire: ageMs >= minMs }
 }
 
-/** `nowMs` is the store's time. */
+/** Returns the time that was spent on pages without a surplus job. `nowMs` is the store's time. */
 async function sweep(
   { backend, clock }: SweepContext,
   rule: Rule,
   nowMs: number,
   isActive: () => boolean,
-): Promise<SweepResult> {
+): Promise<number> {
   const { queue, type, state, count } = rule
-  let settledMs = Infinity
   const expire = async (jobs: readonly Candidate[]): Promise<void> => {
     const ids = jobs.filter(({ mayExpire }) => mayExpire).map(({ id }) => id)
-    if (ids.length < jobs.length) settledMs = 0
     for (let start = 0; start < ids.length; start += PAGE.limit)
       await backend.ask('job.expire', { ids: ids.slice(start, start + PAGE.limit), state })
   }
@@ -119,9 +98,7 @@ async function sweep(
     const page: Reply<'job.list'> = await backend.ask('job.list', { ...PAGE, queue, type, states: [state], cursor })
     const jobs = page.jobs.map((job) => toCandidate(job, nowMs))
     const tooOld = jobs.filter(({ ageMs }) => ageMs >= rule.ageMs)
-    const others = jobs.filter(({ ageMs }) => ageMs < rule.ageMs)
-    settledMs = Math.min(settledMs, ...others.map(({ ageMs }) => rule.ageMs - ageMs))
-    if (count !== Infinity) latest.push(...others)
+    if (count !== Infinity) latest.push(...jobs.filter(({ ageMs }) => ageMs < rule.ageMs))
     const hasSurplus = (latest.length > count ? jobs : tooOld).some(({ mayExpire }) => mayExpire)
     if (!hasSurplus) idleMs += clock.monotonic() - startedAt
     await expire(tooOld)
@@ -129,7 +106,7 @@ async function sweep(
     cursor = page.cursor
   } while (cursor !== null && isActive())
   if (latest.length > count) await applyCount()
-  return { idleMs, settledMs: cursor === null ? settledMs : 0 }
+  return idleMs
 }
 
 /** Applies the limits of all live workers once. The first heartbeat of a `local` worker may not be stored yet. */
@@ -150,15 +127,9 @@ export async function sweepBriefly(context: SweepContext, worker: Publisher, isA
   }
 }
 
-function isCurrent({ startedAt, settledMs, idleMs }: LastSweep, nowMs: number): boolean {
-  const restMs = Math.max(UNCHANGED.restMs, idleMs * UNCHANGED.restFactor)
-  return nowMs >= startedAt && nowMs - startedAt < Math.min(settledMs, restMs)
-}
-
 /** The periodic sweep of one worker. Workers with the same rules share a lock, so that only one of them sweeps. */
 export class TypeRetention {
   readonly #rules: ReadonlyMap<string, Rule>
-  readonly #lastSweeps = new Map<string, LastSweep>()
   #restsUntil = 0
 
   constructor(
@@ -176,18 +147,9 @@ export class TypeRetention {
     const { backend, clock } = this.context
     if (clock.monotonic() < this.#restsUntil) return
     const { workers, nowMs } = await readPublishers(backend)
-    const rules = agreedRules(this.#rules, workers)
-    const marks = await readActivityMarks(backend, [...new Set(rules.map(({ queue }) => queue))])
     let idleMs = 0
-    for (const rule of rules) {
-      const mark = marks.get(rule.queue)
-      const basis = `${rule.count} ${rule.ageMs} ${mark}`
-      const last = this.#lastSweeps.get(keyOf(rule))
-      if (!isActive() || (mark !== undefined && last?.basis === basis && isCurrent(last, nowMs))) continue
-      const result = await sweep(this.context, rule, nowMs, isActive)
-      this.#lastSweeps.set(keyOf(rule), { ...result, basis, startedAt: nowMs })
-      idleMs += result.idleMs
-    }
+    for (const rule of agreedRules(this.#rules, workers))
+      if (isActive()) idleMs += await sweep(this.context, rule, nowMs, isActive)
     this.#restsUntil = clock.monotonic() + idleMs * REST_FACTOR
   }
 }

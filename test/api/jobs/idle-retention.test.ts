@@ -1,4 +1,4 @@
-/** Tests that the periodic sweep for a job definition's `retention` skips only a queue in which nothing is due. */
+/** Tests that the periodic sweep for a job definition's `retention` also runs in an idle queue. */
 import { defineJob, handle, type JobRetentionOptions } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -27,11 +27,12 @@ async function startWorker(retention: JobRetentionOptions) {
   return { client, world, settle, wait, storedIds }
 }
 
-test('sweeps an idle queue once an hour', async () => {
+// A transaction can commit a job that is older than the newest one, so no cheap read proves that a queue was idle.
+test('sweeps an idle queue about once a minute', async () => {
   const { client, settle, wait } = await startWorker({ completed: { count: 2 } })
   for (const input of [1, 2, 3]) await settle(client.enqueue('a', input))
   await wait(10)
-  expect(await wait(60)).toBe(1)
+  expect(await wait(10)).toBeGreaterThanOrEqual(8)
 })
 
 test('applies a count to a new job in a queue that was idle', async () => {
