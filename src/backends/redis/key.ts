@@ -38,6 +38,7 @@ export const limitWaitersKey = (namespace: string, id: string): string =>
 export const scheduleJobsKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.schedule_jobs}`
 export const shortenedHistoryKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.shortened_history}`
 export const recheckPositionKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.recheck_position}`
+export const walkPositionKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.walk_position}`
 export const refusedBytesKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.refused_bytes}`
 /** Not a valid queue name. It sorts after all queues, so that a scan in progress still reaches it (see archive.ts). */
 export const SCAN_FENCE_QUEUE = '~archive'

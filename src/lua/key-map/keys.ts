@@ -93,6 +93,7 @@ export const Key = {
   provisional_keyspace: 'keyspace:provisional', // string: applies while `keyspace` is absent
   shortened_history: 'shortened_history', // string: `<time> <age of the newest job>` of the last early deletion
   recheck_position: 'recheck_position', // string: `<queue> <set> <score>`, where the archive's pass continues
+  walk_position: 'walk_position', // string: `<queue> <set> <score>`, the last page of the archive's unfinished walk
   refused_bytes: 'refused_bytes', // string: the memory that the last refused enqueue needs, until there is room
   queues: 'lanes', // sorted set: queue names, by last use
   topics: 'topics', // sorted set: topic names, by last use

@@ -21,6 +21,7 @@ import {
   recheckPositionKey,
   SCAN_FENCE_QUEUE,
   shortenedHistoryKey,
+  walkPositionKey,
 } from '../key.ts'
 import { formatKeyspace, parseKeyspace } from '../keyspace.ts'
 import { listWorkers } from '../maintenance/workers.ts'
@@ -30,10 +31,18 @@ import { type RedisSession, serverTimeMs } from '../session.ts'
 import { auditBuckets } from './audit.ts'
 import { emptyTrash, listBuckets, type QueueContext } from './buckets.ts'
 import { shortenHistory } from './full-server.ts'
-import { HistoryCache } from './history-cache.ts'
+import { LateJobSearch } from './late-jobs.ts'
 import { MemoryPressure, memoryOf, REUSE_MS_PER_QUEUE, USED_SHARE } from './memory-pressure.ts'
 import { restoreBucket } from './move.ts'
-import { type ArchivedQueue, archiveQueue, FINISHED_SETS, HISTORY_BYTES_MIN, measureHistory } from './queue-archiver.ts'
+import {
+  type ArchivedQueue,
+  archiveQueue,
+  FINISHED_SETS,
+  HISTORY_BYTES_MIN,
+  type LastWalk,
+  measureHistory,
+  resumeWalk,
+} from './queue-archiver.ts'
 import { recheck } from './recheck.ts'
 
 type LargeHistories = NonNullable<StoreCondition['largeHistories']>
@@ -45,9 +54,8 @@ const RESTORE_TRIES_MAX = 100
 
 export class RedisArchive implements Archive {
   readonly pressure: MemoryPressure
-  private readonly histories = new HistoryCache()
-  private readonly lastWalks = new Map<string, string>()
-  private readonly skippedRounds = new Map<string, number>()
+  private readonly lateJobs: LateJobSearch
+  private readonly lastWalks = new Map<string, LastWalk>()
   private measured: { readonly at: number; readonly histories: Promise<LargeHistories> } | null = null
 
   constructor(
@@ -56,6 +64,7 @@ export class RedisArchive implements Archive {
     private readonly random: Random,
   ) {
     this.pressure = new MemoryPressure(session)
+    this.lateJobs = new LateJobSearch(session, this.pressure, random)
   }
 
   async status(): Promise<ArchiveStatus> {
@@ -85,6 +94,7 @@ export class RedisArchive implements Archive {
     await this.setScanFence(false)
     await this.set(shortenedHistoryKey(this.session.namespace), '')
     await this.set(recheckPositionKey(this.session.namespace), '')
+    await this.set(walkPositionKey(this.session.namespace), '')
     return restoredCount
   }
 
@@ -147,23 +157,22 @@ export class RedisArchive implements Archive {
     const queues = await this.registry.listAvailable()
     const state = await this.state()
     if (state === 'off') return 0
-    const { session, random, confirmOn, lastWalks, skippedRounds } = this
+    const { session, random, confirmOn, lastWalks } = this
     const leavesMarks = await this.mayHaveEarlierClients()
-    const roomOf = this.pressure.newRoomCheck()
-    const round = { random, proceed, confirmOn, leavesMarks, isComplete, roomOf, lastWalks, skippedRounds }
+    const hasLittleRoom = this.pressure.newRoomCheck()
+    const round = { random, proceed, confirmOn, leavesMarks, isComplete, hasLittleRoom, lastWalks }
     const errors: unknown[] = []
     const onError = (error: unknown): undefined => {
       if ((error as HoldfastError).retryable) throw error
       errors.push(error)
     }
-    const archive = async (context: QueueContext): Promise<ArchivedQueue | null> => {
-      const isUrgent = this.pressure.overrunQueues.has(context.queue)
-      const mustBeNew = async () => isComplete || (await roomOf(context.queue)) !== 'ample'
-      return archiveQueue({ ...context, ...round, isUrgent }, await this.histories.measure(context, mustBeNew))
-    }
-    this.histories.startRound()
+    const archive = (context: QueueContext): Promise<ArchivedQueue | null> =>
+      archiveQueue({ ...context, ...round, isUrgent: this.pressure.overrunQueues.has(context.queue) })
+    const contexts = await this.withHistory(queues)
+    if (state === 'on' && !isComplete)
+      await resumeWalk(contexts.map((context) => ({ ...context, ...round }))).catch(onError)
     const archived: ArchivedQueue[] = []
-    for (const context of await this.withHistory(queues)) {
+    for (const context of contexts) {
       if (!(await proceed())) break
       // A rollback can stay interrupted for long, and retention must still free memory.
       const queue = await (state === 'restoring' ? emptyTrash(context) : archive(context)).catch(onError)
@@ -171,6 +180,7 @@ export class RedisArchive implements Archive {
     }
     if (!isComplete) await recheck(session, archived, onError)
     await auditBuckets(session, archived, onError)
+    if (!isComplete) await this.lateJobs.run(queues, archived, onError)
     if (errors.length > 0) throw errors[0]
     return archived.reduce((sum, { movedCount }) => sum + movedCount, 0)
   }

@@ -7,7 +7,7 @@ import { checkWrite, readServerMemory, type ServerMemory } from '../maintenance/
 import { numberOf, optionalNumber } from '../reply.ts'
 import { type RedisSession, serverTimeMs } from '../session.ts'
 import type { QueueContext } from './buckets.ts'
-import { measureHistory, type Room } from './queue-archiver.ts'
+import { measureHistory } from './queue-archiver.ts'
 
 /** Deletion starts above the first share of the limit, and ends below the second. */
 export const USED_SHARE = { high: 0.9, low: 0.8 } as const
@@ -54,13 +54,7 @@ export class MemoryPressure {
   constructor(private readonly session: RedisSession) {}
 
   async queuesOfFullServers(queues: readonly string[]): Promise<readonly string[]> {
-    const { session } = this
-    const queuesByNode = new Map<string | undefined, [string, ...string[]]>()
-    for (const queue of queues) {
-      const node = session.servers.nodeOf?.(session.keys(queue).key(Key.meta))
-      if (queuesByNode.get(node)?.push(queue) === undefined) queuesByNode.set(node, [queue])
-    }
-    const groups = [...queuesByNode.values()]
+    const groups = this.groupByServer(queues)
     const refusedBytes = await this.refusedBytes()
     const isFull = await Promise.all(groups.map((group) => this.isFull(group, refusedBytes)))
     if (refusedBytes > 0 && !isFull.includes(true)) await this.setRefusedBytes('')
@@ -76,8 +70,8 @@ export class MemoryPressure {
     return usedShare === null || usedShare > USED_SHARE.low || session.maxmemoryBytes !== undefined
   }
 
-  /** Returns a check for one round, which reads each server once. A server that hides its room may have none. */
-  newRoomCheck(): (queue: string) => Promise<Room> {
+  /** Returns a check for little room, which reads each server once. A server that hides its room may have none. */
+  newRoomCheck(): (queue: string) => Promise<boolean> {
     const { session } = this
     const shareByNode = new Map<string | undefined, number>()
     return async (queue) => {
@@ -85,9 +79,29 @@ export class MemoryPressure {
       // The check for a full server reports a failed read.
       const share = shareByNode.get(node) ?? (await memoryOf({ session, queue }).catch(() => null))?.usedShare ?? 1
       shareByNode.set(node, share)
-      if (share > USED_SHARE.high) return 'none'
-      return share >= LITTLE_ROOM_SHARE ? 'little' : 'ample'
+      return share >= LITTLE_ROOM_SHARE
     }
+  }
+
+  /**
+   * Returns a check of whether the deletion of history can wait. It cannot once the usage of a server grows, or while a
+   * server refuses writes and nothing else frees memory.
+   */
+  async newDelayCheck(queues: readonly string[]): Promise<(isFreeingMemory: boolean) => Promise<boolean>> {
+    const shareOf = async (queue: string): Promise<number> =>
+      firmShare(await memoryOf({ session: this.session, queue })) ?? 0
+    const checks = await Promise.all(
+      this.groupByServer(queues).map(async ([queue]) => {
+        let lowest = await shareOf(queue)
+        return async (isFreeingMemory: boolean): Promise<boolean> => {
+          const share = await shareOf(queue)
+          lowest = Math.min(lowest, share)
+          if (share - lowest >= CHANGE.step) return false
+          return isFreeingMemory || !(await this.refuses(queue, await this.refusedBytes()))
+        }
+      }),
+    )
+    return async (isFreeingMemory) => (await Promise.all(checks.map((check) => check(isFreeingMemory)))).every(Boolean)
   }
 
   /** If the usage does not show when to stop, `keptShare` does: the share of the completed jobs that remains. */
@@ -109,6 +123,16 @@ export class MemoryPressure {
     } catch {
       // The next refusal tries again.
     }
+  }
+
+  private groupByServer(queues: readonly string[]): readonly ServerQueues[] {
+    const { session } = this
+    const queuesByNode = new Map<string | undefined, [string, ...string[]]>()
+    for (const queue of queues) {
+      const node = session.servers.nodeOf?.(session.keys(queue).key(Key.meta))
+      if (queuesByNode.get(node)?.push(queue) === undefined) queuesByNode.set(node, [queue])
+    }
+    return [...queuesByNode.values()]
   }
 
   private async observe(queue: string): Promise<ServerMemory> {

@@ -1,10 +1,11 @@
 /**
  * Chooses the jobs of a queue to archive. A walk goes from newer jobs to older ones, until a page has nothing to move.
  * Finished jobs are listed in enqueue order, so a job that finishes late can be anywhere. The pass in `recheck.ts` finds
- * such jobs, and the rest of an interrupted walk. On a server with little room, walks from random places find them sooner.
+ * such jobs. On a server with little room, walks from random places find them sooner.
  */
 import type { Random } from '../../../core/random.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
+import { walkPositionKey } from '../key.ts'
 import { listOf, numberOf, optionalText, textOf } from '../reply.ts'
 import { emptyTrash, type QueueContext } from './buckets.ts'
 import { archiveJobs, JOB_BYTES_MIN, type MoveContext } from './move.ts'
@@ -17,8 +18,11 @@ const NEWEST = { jobs: 1_000, bytes: 1_000_000 } as const
 /** Replaces both sizes in an urgent round. */
 const URGENT_BYTES = 100_000
 export const PAGE_JOBS = 250
-/** On a server with little room, this many rounds check as many pages as a queue has, for jobs that finished late. */
-const RECHECK_ROUNDS = 30
+/** On a server with little room, a round checks this share of a queue's history for jobs that have finished late. */
+const RECHECKED_SHARE = 1 / 30
+
+/** The stored position of a walk is a page that it has begun. It may have finished that page and the next. */
+const RESUMED_PAGES = 2
 
 export interface History {
   readonly archiveBytes: number
@@ -38,9 +42,6 @@ export async function measureHistory({ session, queue }: QueueContext): Promise<
   return { archiveBytes: numberOf(archiveBytes), bucketCount: numberOf(bucketCount), estimatedBytes, sets }
 }
 
-/** A server has little room from 70% of its limit, and none above 90%. */
-export type Room = 'ample' | 'little' | 'none'
-
 export interface QueueRound extends MoveContext {
   readonly proceed: () => Promise<boolean>
 }
@@ -52,16 +53,22 @@ interface Round extends QueueRound {
   readonly isComplete: boolean
   readonly random: Random
   readonly confirmOn: () => Promise<boolean>
-  readonly roomOf: (queue: string) => Promise<Room>
-  /** By set: its size and the start of the last walk in this process. The same walk would find nothing to move. */
-  readonly lastWalks: Map<string, string>
-  /** By queue: the rounds of this process that have left their random places unchecked, because there was room. */
-  readonly skippedRounds: Map<string, number>
+  readonly hasLittleRoom: (queue: string) => Promise<boolean>
+  /** By set, in this process. */
+  readonly lastWalks: Map<string, LastWalk>
+}
+
+export interface LastWalk {
+  /** The score at which it started. */
+  readonly from: string
+  /** If it had nothing to move: the state of the set and the archive, in which another walk would be futile too. */
+  readonly idleState: string | null
 }
 
 /** The jobs of a finished set that belong in the archive. */
 export interface OlderJobs {
   readonly role: string
+  readonly count: number
   /** The score of the newest one. */
   readonly from: string
 }
@@ -75,18 +82,12 @@ export interface ArchivedQueue {
 }
 
 /** Returns null if the queue is too small for an archive. */
-export async function archiveQueue(round: Round, history: History): Promise<ArchivedQueue | null> {
-  const { bucketCount, estimatedBytes, sets } = history
+export async function archiveQueue(round: Round): Promise<ArchivedQueue | null> {
+  const { archiveBytes, bucketCount, estimatedBytes, sets } = await measureHistory(round)
   const bytesMin = round.isUrgent ? URGENT_BYTES : HISTORY_BYTES_MIN
   if (bucketCount === 0 && (estimatedBytes < bytesMin || !(await round.confirmOn()))) return null
   await emptyTrash(round)
-  const room = await round.roomOf(round.queue)
-  const hasLittleRoom = room !== 'ample'
-  // The pass can be hours behind, so the skipped checks are made up for before history may have to be deleted. A
-  // full server cannot wait for them.
-  const skippedCount = round.skippedRounds.get(round.queue) ?? 0
-  const share = hasLittleRoom ? (1 + (room === 'little' ? skippedCount : 0)) / RECHECK_ROUNDS : 0
-  const isComplete = round.isComplete || share >= 1
+  const hasLittleRoom = await round.hasLittleRoom(round.queue)
   const newestBytes = round.isUrgent ? URGENT_BYTES : NEWEST.bytes
   const older: OlderJobs[] = []
   let movedCount = 0
@@ -94,35 +95,79 @@ export async function archiveQueue(round: Round, history: History): Promise<Arch
     const olderCount = count - Math.min(NEWEST.jobs, Math.ceil(newestBytes / jobBytes))
     const from = olderCount > 0 ? await scoreAt(round, role, olderCount - 1) : null
     if (from === null) continue
-    older.push({ role, from })
-    const [set, start] = [`${round.queue} ${role}`, `${count} ${from}`]
-    if (isComplete || hasLittleRoom || round.lastWalks.get(set) !== start)
-      movedCount += await walk({ ...round, isComplete }, role, from)
-    if (await round.proceed()) round.lastWalks.set(set, start)
-    const pageCount = isComplete ? 0 : Math.ceil(olderCount / PAGE_JOBS) - 1
-    for (let checked = 0; checked < pageCount * share && (await round.proceed()); checked += 1) {
+    const jobs = { role, count: olderCount, from }
+    older.push(jobs)
+    movedCount += await walkNewJobs(round, jobs, archiveBytes, hasLittleRoom)
+    const pageCount = hasLittleRoom && !round.isComplete ? Math.ceil(olderCount / PAGE_JOBS) - 1 : 0
+    for (let checked = 0; checked < pageCount * RECHECKED_SHARE && (await round.proceed()); checked += 1) {
       const rank = (1 + Math.floor(round.random.next() * pageCount)) * PAGE_JOBS - 1
       movedCount += await walk(round, role, await scoreAt(round, role, rank))
     }
   }
-  if (room === 'ample') round.skippedRounds.set(round.queue, skippedCount + 1)
-  else if (room === 'little') round.skippedRounds.delete(round.queue)
   return { round, movedCount, older, hasJobs: sets.some(({ count }) => count > 0), hasLittleRoom }
 }
 
-async function scoreAt({ session, queue }: QueueContext, role: string, rank: number): Promise<string | null> {
+export async function scoreAt({ session, queue }: QueueContext, role: string, rank: number): Promise<string | null> {
   const key = session.keys(queue).key(role)
   return optionalText(listOf(await session.servers.command('ZRANGE', key, [key, rank, rank, 'WITHSCORES']))[1])
 }
 
-async function walk(round: Round, role: string, start: string | null): Promise<number> {
-  let total = 0
+async function walkNewJobs(
+  round: Round,
+  jobs: OlderJobs,
+  archiveBytes: number,
+  hasLittleRoom: boolean,
+): Promise<number> {
+  const { role, count, from } = jobs
+  const set = `${round.queue} ${role}`
+  const last = hasLittleRoom ? undefined : round.lastWalks.get(set)
+  // The size of the archive shows whether a failover or a restore has undone an earlier walk.
+  const state = `${count} ${from} ${archiveBytes}`
+  if (!round.isComplete && last?.idleState === state) return 0
+  // A page of tiny jobs has nothing to move either, and must not leave the new jobs behind it to the pass.
+  const movedCount = await walk(round, role, from, round.isComplete ? -Infinity : Number(last?.from ?? Infinity))
+  if (await round.proceed()) round.lastWalks.set(set, { from, idleState: movedCount === 0 ? state : null })
+  return movedCount
+}
+
+/**
+ * A page with nothing to move ends the walk, unless the next page has scores above `coveredScore`. The walk stores its
+ * position, because after an interruption the next walk would end at the first page that this one has moved.
+ */
+async function walk(round: QueueRound, role: string, start: string | null, coveredScore = Infinity): Promise<number> {
+  let [total, position] = [0, '']
   for (let from = start; from !== null && (await round.proceed()); ) {
     const { movedCount, next } = await archivePage(round, role, from)
     total += movedCount
-    from = movedCount > 0 || round.isComplete ? next : null
+    if (movedCount > 0 && next !== null) {
+      position = `${round.queue} ${role} ${from}`
+      await replacePosition(round, '', position)
+    }
+    from = movedCount > 0 || Number(next?.slice('('.length)) > coveredScore ? next : null
   }
+  if (position !== '' && (await round.proceed())) await replacePosition(round, position, '')
   return total
+}
+
+/** Resumes the interrupted walk of any process. The position is a hint: if it is lost, the pass finds the jobs. */
+export async function resumeWalk(rounds: readonly QueueRound[]): Promise<void> {
+  const session = rounds[0]?.session
+  if (session === undefined) return
+  const key = walkPositionKey(session.namespace)
+  const position = optionalText(await session.servers.command('GET', key, [key])) ?? ''
+  const [, queue, role = '', start = null] = /^(\S+) (\S+) (\(?\d+)$/.exec(position) ?? []
+  const round = rounds.find((each) => each.queue === queue)
+  if (round === undefined) return
+  let from = start
+  for (let page = 0; page < RESUMED_PAGES && from !== null && (await round.proceed()); page += 1)
+    from = (await archivePage(round, role, from)).next
+  await walk(round, role, from)
+  if (await round.proceed()) await replacePosition(round, position, '')
+}
+
+/** An empty `expected` matches any position. */
+async function replacePosition({ session }: QueueContext, expected: string, position: string): Promise<void> {
+  await session.servers.run(session.scripts.archive_setting, [walkPositionKey(session.namespace)], [expected, position])
 }
 
 export interface ArchivedPage {

@@ -21,7 +21,7 @@ export const KEY_FATES = {
   /** The source must have emptied them. */
   flushed: ['leases', 'outbox', 'feed', 'schedule_jobs', 'closed_schedule_jobs'],
   transient: ['archive_trash', 'receipts', 'receipt_times', 'events_copy', 'nonces_even', 'nonces_odd', 'shortened_history',
-    'refused_bytes', 'recheck_position'],
+    'refused_bytes', 'recheck_position', 'walk_position'],
   /** They describe the server and its processes, so clearing the target keeps them. */
   local: [
     'keyspace', 'provisional_keyspace', 'queues', 'effect_queues', 'wake', 'wake_interrupt', 'clock_mark',

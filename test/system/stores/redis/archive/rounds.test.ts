@@ -11,6 +11,12 @@ import { redisUser } from '../../../servers/documented-grants.ts'
 
 const DAY_MS = 86_400_000
 const INPUT = 'x'.repeat(200)
+/** Replaces the keys that have the second prefix by copies of those that have the first. */
+const COPY_KEYS = `
+  for _, key in ipairs(redis.call('KEYS', ARGV[2] .. '*')) do redis.call('DEL', key) end
+  for _, key in ipairs(redis.call('KEYS', ARGV[1] .. '*')) do
+    redis.call('COPY', key, ARGV[2] .. key:sub(#ARGV[1] + 1))
+  end`
 const handlers = [
   handle(defineJob('plain'), () => {}),
   handle(defineJob('workflow'), (_input, ctx) => ctx.step('step', () => 1)),
@@ -100,36 +106,12 @@ test('an idle round reads four pages, whatever the number of queues', async () =
   await (await open()).lateJobsIn('a', 'b', 'c')
   await inNewProcess(async (backend) => {
     await backend.archive.turnOn()
+    await round(backend)
     expect(await callsOf('zrevrangebyscore', () => round(backend))).toBe(4)
   })
 })
 
-/** Returns how many of 30 small queues the second round of a process samples. */
-async function sampledQueues(betweenRounds: (client: Awaited<ReturnType<typeof open>>) => Promise<unknown>) {
-  const client = await open()
-  const queues = Array.from({ length: 30 }, (_, index) => `q${index + 10}`)
-  await client.hf.enqueueMany(queues.map((queue) => ({ job: 'plain', input: INPUT, options: { queue } })))
-  await client.hf.runUntilEmpty({ handlers, queues })
-  return inNewProcess(async (backend) => {
-    await round(backend)
-    await betweenRounds(client)
-    return callsOf('evalsha', () => round(backend))
-  })
-}
-
-test('an idle round samples ten queues, whatever their number', async () => {
-  expect(await sampledQueues(async () => {})).toBe(10)
-})
-
-test('a round also samples a queue in which a job has finished', async () => {
-  expect(await sampledQueues(({ finish }) => finish('q39', 1))).toBe(11)
-})
-
-test('a round samples every queue of a server with little room', async () => {
-  expect(await sampledQueues(() => limitMemory(0.8))).toBe(30)
-})
-
-test('rounds sample unchanged queues in turn', async () => {
+test('a round notices that the jobs of any queue have become large, although their number is the same', async () => {
   const { hf } = await open()
   const queues = Array.from({ length: 30 }, (_, index) => `q${index + 10}`)
   const jobs = queues.flatMap((queue) => [1, 2].map(() => ({ job: 'plain', input: INPUT, options: { queue } })))
@@ -137,12 +119,55 @@ test('rounds sample unchanged queues in turn', async () => {
   await hf.runUntilEmpty({ handlers, queues })
   await inNewProcess(async (backend) => {
     await round(backend)
-    // This stands for values that the first sample has missed.
+    // This stands for larger jobs that have replaced others under a retention count.
     for (const id of [large, newest])
       await server.command('HSET', keyOf('q39', 'outputs'), id.slice('q39/'.length), 'x'.repeat(4_500_000))
-    for (let count = 0; count < 3; count += 1) await round(backend)
+    await round(backend)
   })
   expect(await isArchived(large)).toBe(true)
+})
+
+test('a round archives the new jobs behind a burst of tiny ones', async () => {
+  const { hf, finish } = await open()
+  const history = await finish('a', 1_100)
+  await inNewProcess(async (backend) => {
+    await archiveIds(backend, history.slice(0, 100))
+    await round(backend)
+    await hf.enqueueMany(Array.from({ length: 3_000 }, () => ({ job: 'plain', input: 1, options: { queue: 'a' } })))
+    await finish('a', 1)
+    await round(backend)
+  })
+  expect(await isArchived(history.at(-1) ?? '')).toBe(true)
+})
+
+test('a round finishes the walk of a process that was stopped', async () => {
+  const history = await (await open()).finish('a', 3_500)
+  const [first = '', second = ''] = history
+  await inNewProcess(async (backend) => {
+    await archiveIds(backend, [first])
+    await backend.archive.maintain(async () => !(await isArchived(history[1_000] ?? '')))
+  })
+  expect(await isArchived(second)).toBe(false)
+  await inNewProcess(round)
+  expect(await isArchived(second)).toBe(true)
+  expect(await server.command('EXISTS', 'hf:{default}:walk_position')).toBe(0)
+})
+
+test.each([1, 2])('a process walks again if the server has lost the work of its last %d rounds', async (rounds) => {
+  const { finish, lateJobsIn } = await open()
+  // This queue keeps the pass busy.
+  await lateJobsIn('a')
+  const [first = '', second = ''] = await finish('b', 1_100)
+  await inNewProcess(async (backend) => {
+    await archiveIds(backend, [first])
+    await server.command('EVAL', COPY_KEYS, 0, 'hf:{default:b}:', 'backup:')
+    for (let count = 0; count < rounds; count += 1) await round(backend)
+    await server.command('EVAL', COPY_KEYS, 0, 'backup:', 'hf:{default:b}:')
+    await server.command('DEL', 'hf:{default}:recheck_position')
+    expect(await isArchived(second)).toBe(false)
+    await round(backend)
+  })
+  expect(await isArchived(second)).toBe(true)
 })
 
 test('a pass starts again if its position is corrupt', async () => {
@@ -167,24 +192,60 @@ test.each([
   expect(await isArchived(late)).toBe(isFound)
 })
 
-test('the first round with little room makes up for the rechecks that earlier rounds have skipped', async () => {
+/** Returns a job that has finished late, in a page that no walk reaches. */
+async function hiddenLateJob(): Promise<string> {
   const { hf, finish } = await open()
   const older = await finish('a', 600)
   const late = await hf.enqueue('plain', INPUT, { queue: 'a', delay: '1h' })
   const history = [...older, ...(await finish('a', 1_900))]
+  await inNewProcess((backend) => archiveIds(backend, history.slice(0, -1_000)))
+  await hf.retryNow(late.id)
+  const worker = await hf.worker({ handlers, queues: ['a'] })
+  await late.result().finally(() => worker.stop())
+  return late.id
+}
+
+test.each([0.95, 1.05])('a new process archives the late jobs of a server at %d of maxmemory', async (share) => {
+  const late = await hiddenLateJob()
+  await limitMemory(share)
+  await inNewProcess(round)
+  expect(await isArchived(late)).toBe(true)
+})
+
+test('a full server is searched again after it had room, or after half an hour', async () => {
+  await (await open()).lateJobsIn('a')
   await inNewProcess(async (backend) => {
-    await archiveIds(backend, history.slice(0, -1_000))
-    for (let count = 0; count < 30; count += 1) await round(backend)
-    await hf.retryNow(late.id)
-    const worker = await hf.worker({ handlers, queues: ['a'] })
-    await late.result().finally(() => worker.stop())
-    await limitMemory(0.95)
-    expect(await callsOf('zrevrangebyscore', () => round(backend)), 'a full server does not wait').toBe(2)
-    await limitMemory(0.8)
-    await round(backend)
-    expect(await isArchived(late.id)).toBe(true)
-    // The newest page, and one from a random place.
-    expect(await callsOf('zrevrangebyscore', () => round(backend))).toBe(2)
+    await backend.archive.turnOn()
+    const pagesAt = (share: number) => limitMemory(share).then(() => callsOf('zrevrangebyscore', () => round(backend)))
+    // The newest page, one from a random place, and the six pages of a search.
+    expect([await pagesAt(0.8), await pagesAt(0.95), await pagesAt(0.95)]).toEqual([2, 8, 2])
+    await pagesAt(0.5)
+    expect([await pagesAt(0.95), await pagesAt(0.95)]).toEqual([8, 2])
+    clock.advance(31 * 60_000)
+    expect(await pagesAt(0.95)).toBe(8)
+  })
+})
+
+test.each([
+  { server: 'has a steady usage', share: 0.94, laterShare: 0.94, pages: 120 },
+  { server: 'is filling up', share: 0.94, laterShare: 0.98, pages: 100 },
+  { server: 'refuses writes', share: 1.05, laterShare: 1.05, pages: 100 },
+])('a search reads $pages of 120 pages if the server $server', async ({ share, laterShare, pages }) => {
+  const history = await (await open()).finish('a', 1_250)
+  // Ids without a job make a long history at little cost.
+  const ids = Array.from({ length: 119 * 250 }, (_, index) => [-1 - index, `gone${index}`])
+  await server.command('ZADD', keyOf('a', 'completed'), ...ids.flat())
+  await inNewProcess(async (backend) => {
+    await archiveIds(backend, history.slice(0, 250))
+    await limitMemory(share)
+    let count = 0
+    const proceed = async (): Promise<boolean> => {
+      count += 1
+      if (count === 50 && laterShare > share) await limitMemory(laterShare)
+      return true
+    }
+    // The round also reads the newest page, and four from random places.
+    expect(await callsOf('zrevrangebyscore', () => backend.archive.maintain(proceed))).toBe(pages + 5)
   })
 })
 
