@@ -10,7 +10,6 @@ import { valueText } from '../backends/sql/jobs/row.ts'
 import {
   awaitSteps,
   driverErrorOf,
-  firstValue,
   type RecordWrite,
   runSteps,
   type TransactionSteps,
@@ -28,14 +27,13 @@ import { encodeResult } from '../rules/steps/result.ts'
 import {
   type AsynchronousTransaction,
   hasMethods,
-  memberOf,
   type OpenTransaction,
   refuse,
   requireDialect,
-  rowsOf,
   type SynchronousTransaction,
 } from './caller-transaction.ts'
 import { recogniseTransaction } from './recognise.ts'
+import { setKeepAlive } from './step-keep-alive.ts'
 
 /** The data needed to write the checkpoint. It is plain data because it is sent to threads. */
 export interface CommitOrder {
@@ -74,12 +72,6 @@ const TRIES_MAX = 5
 const LATE_WRITES_WARNING =
   'Writes before its first await were rolled back. Writes after an await are outside the transaction and persist: check for such rows before replaying the job'
 
-/**
- * Openers whose connections have a `tcp_user_timeout`, which the store's connections need not share. With keep-alives,
- * that timeout would end a live step after a short outage.
- */
-const withUserTimeout = new WeakSet<OpenTransaction>()
-
 /** Runs the step's transaction. Whether this resolves or rejects, only the store knows if the transaction committed. */
 export async function commitStep(parts: CommitParts): Promise<void> {
   const { open, order } = parts
@@ -89,7 +81,7 @@ export async function commitStep(parts: CommitParts): Promise<void> {
     throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${advice}`))
   }
   const codec = order.write.needsCodec ? requireCodec(parts) : null
-  let keepAlive = withUserTimeout.has(open) ? [] : (order.write.keepAlive ?? [])
+  let { keepAlive = [] } = order.write
   for (let tries = 1; ; ) {
     const commit = new StepCommit(parts, codec, keepAlive)
     try {
@@ -112,15 +104,6 @@ function requireCodec({ codec, order }: CommitParts): Codec {
   if (codec !== undefined) return reportAsMisuse('transaction', order.name, () => parseCodec(codec))
   const problem = 'the client has a codec, so the handler module must export the same codec as `codec`'
   throw misuse('transaction', order.name, refuse(problem))
-}
-
-/** Returns the first value of the first statement. */
-async function executeAll(caller: AsynchronousTransaction, texts: readonly string[]): Promise<unknown> {
-  const replies = []
-  for (const text of caller.acceptsScripts ? [texts.join('; ')] : texts) replies.push(await caller.execute(text, []))
-  const [rows = []] = replies
-  // For a script, `pg` returns a list of results in place of the rows.
-  return firstValue(memberOf(rows[0], 'rows') === undefined ? rows : rowsOf(rows[0]))
 }
 
 class StepCommit {
@@ -185,15 +168,7 @@ class StepCommit {
 
   async #setKeepAlive(caller: AsynchronousTransaction): Promise<void> {
     try {
-      // SHOW takes no snapshot. It travels with the settings, so that the usual case needs no further round trip.
-      const timeout = await executeAll(caller, ['SHOW tcp_user_timeout', ...this.#keepAlive])
-      if (Number.parseInt(String(timeout), 10) > 0) {
-        withUserTimeout.add(this.#parts.open as OpenTransaction)
-        await executeAll(
-          caller,
-          this.#keepAlive.map((text) => text.replace(/=.*/, 'TO DEFAULT')),
-        )
-      }
+      await setKeepAlive(caller, this.#parts.open as OpenTransaction, this.#keepAlive)
     } catch (error) {
       this.isKeepAliveRefused = true
       throw error

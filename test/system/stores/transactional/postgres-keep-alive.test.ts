@@ -23,7 +23,9 @@ const stage = new Stage()
 beforeAll(async () => {
   server = await PostgresServer.start()
   await server.query(`CREATE ROLE impatient SUPERUSER LOGIN;
-    ALTER ROLE impatient SET tcp_user_timeout = '2s'; ALTER ROLE impatient SET tcp_keepalives_idle = 600`)
+    ALTER ROLE impatient SET tcp_user_timeout = '2s'; ALTER ROLE impatient SET tcp_keepalives_idle = 600;
+    CREATE ROLE quick SUPERUSER LOGIN;
+    ALTER ROLE quick SET tcp_keepalives_idle = 5; ALTER ROLE quick SET tcp_keepalives_interval = 1`)
 })
 afterEach(() => stage.clear())
 afterAll(() => server.stop())
@@ -125,10 +127,17 @@ describe.each(Object.entries(LIBRARIES))('a step with %s', (_, openAt) => {
     expect(await runStep(openAt(server.url), { run })).toBe('serializable')
   })
 
-  it("has none if only the transaction's role has a tcp_user_timeout", async () => {
-    const transaction = openAt(server.urlOf({ user: 'impatient' }))
+  it('has none if a later connection has a tcp_user_timeout', async () => {
+    let open = openAt(server.url)
+    const transaction: Opener = (work) => open(work)
+    await runStep(transaction)
+    open = openAt(server.urlOf({ user: 'impatient' }))
     const run = (tx: unknown) => ask(tx, 'SHOW tcp_keepalives_idle')
     expect([await runStep(transaction, { run }), await runStep(transaction, { run })]).toEqual(['600', '600'])
+  })
+
+  it("keeps those of the transaction's role if they notice a vanished host sooner", async () => {
+    expect(await runStep(openAt(server.urlOf({ user: 'quick' })), { jobLease: '10m' })).toBe('idle=5 interval=1')
   })
 
   it('runs once, without keep-alives, if the server refuses a setting', async () => {
@@ -147,6 +156,10 @@ it.each([
   [{ workerLease: '2m', jobLease: '10m' }, 'count=11 idle=3 interval=60'],
 ] as const)('derives the keep-alives from %o', async (leases, settings) => {
   expect(await runStep(onPg(server.url), leases)).toBe(settings)
+})
+
+it("sets none in the first step if only the transaction's role has a tcp_user_timeout", async () => {
+  expect(await runStep(onPg(server.urlOf({ user: 'impatient' })))).toBe('idle=600')
 })
 
 it('sets no tcp_user_timeout', async () => {
