@@ -1,6 +1,6 @@
 /** Decides how much of a backlog one check reads. An ordinary backlog is read whole, and a huge one in steps. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import type { QueueStats } from '../../backends/protocol/index.ts'
+import type { QueueStats, Reply } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES } from '../../core/job.ts'
 import { ReadBudget } from '../read-budget.ts'
 
@@ -14,6 +14,13 @@ const EXACT_COUNT = 10_000
 const ALLOWANCE_MS: Readonly<Record<ScanMode, number>> = { brief: 75, continued: 250, complete: 250 }
 /** The latency of a distant store costs no budget, but the caller waits for it. */
 const DURATION_MAX_MS = 5_000
+/**
+ * A ping that waits behind the check's other reads overstates the latency, and the pages then seem to cost nothing. So
+ * a scan also stops after about as many jobs as a fast store scans within the allowance.
+ */
+const JOBS_PER_MS = 1_000
+/** Returning a job costs the store about as much as scanning this many. */
+const SCANS_PER_RETURNED_JOB = 20
 
 const UNFINISHED = JOB_STATES.filter((state) => !isTerminal(state))
 const unfinishedIn = (queues: readonly QueueStats[]): number =>
@@ -42,6 +49,7 @@ async function exceedsOrdinary(queues: readonly QueueStats[], backend: BackendAc
 export class ScanBudget {
   readonly #reads: ReadBudget
   readonly #endsAt: number
+  #jobsLeft: number
 
   constructor(
     private readonly backend: BackendActor,
@@ -49,10 +57,16 @@ export class ScanBudget {
   ) {
     this.#reads = new ReadBudget(backend, ALLOWANCE_MS[mode])
     this.#endsAt = backend.clock.monotonic() + DURATION_MAX_MS
+    this.#jobsLeft = ALLOWANCE_MS[mode] * JOBS_PER_MS
   }
 
   get isSpent(): boolean {
-    return this.mode !== 'complete' && (this.#reads.waitMs > 0 || this.backend.clock.monotonic() >= this.#endsAt)
+    if (this.mode === 'complete') return false
+    return this.#reads.waitMs > 0 || this.#jobsLeft <= 0 || this.backend.clock.monotonic() >= this.#endsAt
+  }
+
+  countPage({ jobs, scannedCount = jobs.length }: Reply<'job.list'>): void {
+    this.#jobsLeft -= scannedCount + jobs.length * SCANS_PER_RETURNED_JOB
   }
 
   step<T>(read: () => Promise<T>, roundTrips: number): Promise<T> {

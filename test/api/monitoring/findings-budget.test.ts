@@ -27,7 +27,7 @@ async function stageBacklog(jobsPerQueue: number, latencyMs = 0, scans: Record<s
   await done(hf.enqueue('rare', null, { queue: LAST_QUEUE, after: [parent.id], onParentFailure: 'wait' }))
   await done(hf.cancel(parent.id))
   await pass(11 * MINUTE)
-  const usage = { totalMs: 0, longestMs: 0, usageQueues: [] as string[][] }
+  const usage = { totalMs: 0, longestMs: 0, scannedJobs: 0, usageQueues: [] as string[][] }
   const work = (ms: number) => {
     usage.totalMs += ms
     usage.longestMs = Math.max(usage.longestMs, ms)
@@ -40,7 +40,8 @@ async function stageBacklog(jobsPerQueue: number, latencyMs = 0, scans: Record<s
       const remaining = Number(request.cursor ?? jobsPerQueue * QUEUES.length * scans[request.states[0]])
       const scanned = Math.min(remaining, request.timeLimitMs * SCAN_RATE)
       await work(scanned / SCAN_RATE)
-      if (scanned < remaining) return { jobs: [], cursor: String(remaining - scanned) }
+      usage.scannedJobs += scanned
+      if (scanned < remaining) return { jobs: [], cursor: String(remaining - scanned), scannedCount: scanned }
       return call(type, { ...request, cursor: null })
     }
     await work(type === 'store.health' ? 0 : CALL_MS)
@@ -111,6 +112,29 @@ describe('many old jobs', () => {
     expect(await done(doctor(false))).toEqual(['note backlog search'])
     expect(usage.totalMs).toBeLessThan(400)
     expect(usage.longestMs).toBeLessThanOrEqual(50)
+  })
+
+  it('make doctor stop although its ping waits behind other reads, and overstates the latency', async () => {
+    const { doctor, done, link, sleep, usage } = await stageBacklog(5_000)
+    link.before = (type) => type === 'store.health' && sleep(20)
+    expect(await done(doctor(false))).toEqual(['note backlog search'])
+    expect(usage.scannedJobs).toBeLessThanOrEqual(75_000)
+  })
+
+  it('make doctor stop with such a ping if every page is full, and scans few jobs', async () => {
+    const { doctor, done, link, sleep, store } = await stageBacklog(5_000, 0, {})
+    link.before = (type) => type === 'store.health' && sleep(20)
+    const call = store.call.bind(store)
+    let pages = 0
+    store.call = async (type, request) => {
+      if (!request.exceptTypes || request.states[0] !== 'waiting') return call(type, request)
+      pages += 1
+      await sleep(5)
+      const { jobs } = await call(type, { ...request, cursor: null, exceptTypes: [] })
+      return { jobs: Array(request.limit).fill(jobs[0]), cursor: pages < 200 ? String(pages) : null }
+    }
+    expect(await done(doctor(false))).toContain('note backlog search')
+    expect(pages).toBeLessThan(20)
   })
 
   it('do not hide from doctor that a worker of all queues cannot load the handler of one', async () => {

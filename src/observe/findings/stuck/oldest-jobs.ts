@@ -63,13 +63,15 @@ class Search {
   }
 
   /** Adds the oldest jobs of new types to `listed`. A page is `short` if it has run out of time. */
-  async readPage(queue: Scope, timeLimitMs: number, { nowMs, listed }: Check): Promise<'full' | 'short' | 'last'> {
+  async readPage(queue: Scope, timeLimitMs: number, check: Check): Promise<'full' | 'short' | 'last'> {
+    const { nowMs, listed, budget } = check
     const [cursors, found, cursor] = [this.#cursors, this.#found, this.#cursors.get(queue)]
     if (cursor === undefined) return 'last'
     const exceptTypes = [...found.keys()].filter((key) => queue === null || key.startsWith(`${queue}/`))
     const limit = queue === null ? PAGE_JOBS : Math.min(PAGE_JOBS, JOBS_PER_TYPE * (exceptTypes.length + 1))
     const page = { type: null, isOldestFirst: true, limit, timeLimitMs } as const
     const reply = await this.backend.ask('job.list', { ...page, queue, states: [this.state], cursor, exceptTypes })
+    budget?.countPage(reply)
     // The dashboard and `hf.findings()` can advance a search at the same time.
     if (cursors !== this.#cursors || cursors.get(queue) !== cursor) return 'short'
     const old = reply.jobs.filter(({ createdAt }) => nowMs - createdAt >= STUCK_MS)
