@@ -70,9 +70,12 @@ export async function listJobs(
   const { query, limit, cursor: firstCursor, filter, isBeyondRange, withinMs } = parseList(options)
   const inputs = parseFlag(options.inputs, 'inputs') ? new PageInputs(backend) : null
   const deadline = clock.monotonic() + withinMs
+  const isTimed = withinMs !== Number.POSITIVE_INFINITY
+  // A store call that scans until its deadline times out, and loses its cursor.
+  const callMsMax = backend.deadlineMs / 2
+  const takesSeveralCalls = isTimed && withinMs > callMsMax
   const readPage = async (cursor: string | null, pageSize: number): Promise<Reply<'job.list'>> => {
-    const timeLimit =
-      withinMs === Number.POSITIVE_INFINITY ? {} : { timeLimitMs: Math.max(1, deadline - clock.monotonic()) }
+    const timeLimit = isTimed ? { timeLimitMs: Math.max(1, Math.min(callMsMax, deadline - clock.monotonic())) } : {}
     const page = await backend.ask('job.list', { ...query, ...scope, ...timeLimit, limit: pageSize, cursor })
     return { ...page, jobs: await withReplayed(page.jobs, backend) }
   }
@@ -102,7 +105,7 @@ export async function listJobs(
     cursor = page.jobs.length > 0 && page.jobs.every(isBeyondRange) ? null : page.cursor
     if (filter !== null) pageSize = LIMITS.listLimit
     else if (page.jobs.some(isHidden)) [minJobs, pageSize] = [limit, Math.min(2 * pageSize, LIMITS.listLimit)]
-    else if (page.isCutShort) [minJobs, pageSize] = [limit, limit - jobs.length]
+    else if (page.isCutShort || takesSeveralCalls) [minJobs, pageSize] = [limit, limit - jobs.length]
   } while (cursor !== null && jobs.length < minJobs && !inputs?.isFull && clock.monotonic() < deadline)
   if (cursor !== null && query.isOldestFirst === true) cursor = OLDEST_PREFIX + cursor
   return { jobs: inputs?.addTo(jobs) ?? jobs.map(toRecord), cursor, looked: scanned }
