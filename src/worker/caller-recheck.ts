@@ -49,8 +49,7 @@ export function recheckCallers(engine: Engine, { fleet }: ServiceHost): WorkerSe
     onHeartbeat(reply) {
       if (changesSeen !== backend.serverChanges) schedule()
       changesSeen = backend.serverChanges
-      // Any lock with one holder per namespace would do, and this one belongs to the other scan of all queues.
-      if (reply !== null && !isChecking && clock.monotonic() >= dueAt && fleet.locks.holds('backlog')) void check()
+      if (reply !== null && !isChecking && clock.monotonic() >= dueAt && fleet.locks.holds('callers')) void check()
     },
   }
 }

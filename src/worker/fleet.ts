@@ -92,6 +92,7 @@ export class Fleet {
     })
     const shared = [service, access, retention, [...retention.queues]]
     const typeRules = [...rulesOf([published])]
+    const changesAtStart = backend.serverChanges
     return {
       // With short leases, a takeover would be slower than the promised recovery, so every worker reaps.
       ...(!this.#hasShortLeases && { reap: { ...ruleOf('reap', shared, this.settings.reapMs), hasStandby: true } }),
@@ -102,6 +103,8 @@ export class Fleet {
       poll: { scope: this.profile, isEligible: isClaiming },
       clock: { scope: '', isEligible: () => true },
       backlog: { scope: '', isEligible: () => true },
+      // A worker that has started after a failover does not know that a check is due.
+      callers: { scope: '', isEligible: () => backend.serverChanges !== changesAtStart },
     }
   }
 }

@@ -12,7 +12,7 @@ const LOCK_MS = Math.round(HEARTBEAT_GAP_MS) + 1_000
 /** The longest time from the death of a holder until another worker has its locks. */
 export const TAKEOVER_MS = LOCK_MS + HEARTBEAT_GAP_MS
 
-export type Task = 'reap' | 'maintain' | 'expire' | 'schedules' | 'poll' | 'clock' | 'backlog'
+export type Task = 'reap' | 'maintain' | 'expire' | 'schedules' | 'poll' | 'clock' | 'backlog' | 'callers'
 
 export interface TaskRule {
   /** A `digestOf` everything that affects the task's result. Only workers with the same scope share a lock. */

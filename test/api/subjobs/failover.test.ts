@@ -31,7 +31,8 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
   }))
   const run = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
   const { id } = await run(client.enqueue(whole, null))
-  for (let count = 0; count < 3; count += 1) await run(client.worker({ handlers }))
+  const first = await run(client.worker({ handlers }))
+  for (let count = 0; count < 2; count += 1) await run(client.worker({ handlers }))
   await world.run(world.time + 60_000)
   expect((await run(client.get(id)))?.state).toBe('scheduled')
 
@@ -41,6 +42,12 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
     await world.run(world.time + 60_000)
     return run(client.get(id))
   }
+  /** The new worker never sees the old server. It starts right after the first one stops, and so gets its locks. */
+  async function replaceFirstWorkerDuringFailover() {
+    await run(first.stop())
+    faults.isLosing = false
+    await run(client.worker({ handlers }))
+  }
   const resume = () => run(client.replay(id, { resume: true }).then((replay) => client.result(replay.id)))
   const addBacklog = (count: number) =>
     run(Promise.all(Array.from({ length: count }, () => client.enqueue('unhandled', null, { queue: 'backlog' }))))
@@ -49,7 +56,7 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
     await world.run(world.time + 60_000)
     faults.unreadableId = caller.id
   }
-  return { failOver, resume, addBacklog, addUnreadableCaller, faults }
+  return { failOver, replaceFirstWorkerDuringFailover, resume, addBacklog, addUnreadableCaller, faults }
 }
 
 const isSignal = (type: string): boolean => type === 'job.signal'
@@ -65,6 +72,35 @@ it('fails the call if its sub-jobs were lost, and a replay runs them', async () 
   )
   expect(await failOver()).toMatchObject({ state: 'dlq', lastFailure: { code: 'INVOKE_FAILED' } })
   expect(await resume()).toEqual([10, 20])
+})
+
+it('resumes a caller although a worker that has missed the failover holds the other locks', async () => {
+  const { failOver, replaceFirstWorkerDuringFailover } = await callerOnLosingStore(isSignal)
+  await replaceFirstWorkerDuringFailover()
+  expect(await failOver()).toMatchObject({ state: 'completed' })
+})
+
+it('fails a call that has lost its sub-jobs, and that reaches the new server only after the check', async () => {
+  const other = virtualClient(() => ({})).store
+  let serverChanges = 0
+  const { world, process, client } = virtualClient(
+    (store) => ({
+      async call(type, request) {
+        if (type !== 'job.enqueue' || !JSON.stringify(request).includes('parts/')) return store.call(type, request)
+        serverChanges = 1
+        await new Promise((resolve) => process.set(resolve, 40_000))
+        return other.call(type, request)
+      },
+      serverChanges: () => serverChanges,
+    }),
+    { callDeadline: '1m' },
+  )
+  const enqueued = client.enqueue(whole, null)
+  await settledAt(world, Promise.all([enqueued, client.worker({ handlers })]))
+  await world.run(world.time + 120_000)
+  const caller = client.get((await enqueued).id)
+  await settledAt(world, caller)
+  expect(await caller).toMatchObject({ state: 'dlq', lastFailure: { code: 'INVOKE_FAILED' } })
 })
 
 it('repeats a check that has failed', async () => {

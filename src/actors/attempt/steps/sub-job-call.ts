@@ -224,6 +224,7 @@ export class SubJobCall {
     const requireWanted = (): void => (group.isDetached ? undefined : checkpoints.requireActive())
     const enqueue = () => prepared.enqueue(call, earlier !== null, requireWanted, () => this.#admit(call))
     const send = () => checkpoints.owner.transfers?.send(enqueue, false) ?? enqueue()
+    const { serverChanges } = env.backend
     let isMarked = false
     try {
       const retryAfterMs = await checkpoints.retryWhileUnavailable(() => env.spans.on?.within(job, send) ?? send())
@@ -242,9 +243,11 @@ export class SubJobCall {
       if (!isMarked) checkpoints.requireActive()
       return null
     } finally {
+      // A failover may have lost the sub-jobs, and the workers' check of callers may be over by now.
+      const hasFailedOver = env.backend.serverChanges !== serverChanges
       // Without the fenced marker, the caller may have finished before these sub-jobs were stored. Before the marker, a
       // trigger can neither start a sub-job that is not stored yet, nor recognize one that was removed.
-      if (!isMarked || group.isSettled || group.concurrency < group.size) await this.#advance(call)
+      if (!isMarked || hasFailedOver || group.isSettled || group.concurrency < group.size) await this.#advance(call)
     }
   }
 
