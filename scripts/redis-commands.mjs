@@ -13,8 +13,8 @@ const IN_STORE =
   /\b(?:send|command|execute)\((?:[a-z]\w*, )?(?:\w+ \? )?'([A-Z]+|subscribe)'(?: : '([A-Z]+)')?(?:(?:, key)?, \[\s*'([A-Z]+)')?/g
 /** Commands of which only specific subcommands are sent. */
 const CONTAINERS = ['CONFIG', 'CLUSTER', 'MEMORY']
-/** HELLO needs no permission, CONFIG GET is optional, and only Sentinels get SENTINEL. */
-const NOT_NEEDED = ['hello', 'config|get', 'sentinel']
+/** AUTH and HELLO need no permission, CONFIG GET is optional, and only Sentinels get SENTINEL. */
+const NOT_NEEDED = ['auth', 'hello', 'config|get', 'sentinel']
 
 /** Commands that only some server setups or operator tasks need. Any other command belongs in the base rules. */
 export const CONDITIONAL = {
