@@ -19,9 +19,15 @@ import { nextState } from '../../../core/job-machine.ts'
 import type { JobEventType } from '../../../core/machine-shape.ts'
 import type { OutputChunk, StoredLogLine } from '../../protocol/index.ts'
 import { FIRST_ATTEMPTS, NEWEST_ATTEMPTS } from '../../shared/retention.ts'
-import type { ExpiryPage } from '../maintenance/expiring-rows.ts'
 import type { CheckpointStore } from '../steps/checkpoint-store.ts'
 import type { Page } from './job-index.ts'
+
+/** A page of `ExpiringRows`. */
+export class ExpiryPage {
+  readonly rows = new Set<JobRow>()
+  /** No row of the page, and no output of one, expires earlier. */
+  expiresFrom = Number.POSITIVE_INFINITY
+}
 
 /**
  * The fields that a job needs only once it has been claimed or has finished. They are allocated lazily, so that a

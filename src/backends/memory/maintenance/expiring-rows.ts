@@ -2,15 +2,9 @@
  * Lists the finished rows whose record or output expires, in the order in which they finished. Its pages know their
  * earliest expiry, so a round of maintenance skips the pages in which nothing is due.
  */
-import type { JobRow } from '../jobs/row.ts'
+import { ExpiryPage, type JobRow } from '../jobs/row.ts'
 
 const PAGE_ROWS = 512
-
-export class ExpiryPage {
-  readonly rows = new Set<JobRow>()
-  /** A lower bound on the `expiryOf` of the rows. */
-  expiresFrom = Number.POSITIVE_INFINITY
-}
 
 /** Returns when a job or its output expires, whichever is first, or Infinity. */
 const expiryOf = ({ view }: JobRow): number =>
