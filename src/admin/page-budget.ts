@@ -3,8 +3,9 @@
  * pauses for a part of the overdraft that grows with its own duration. Cheap reads therefore stay frequent, and no read
  * starves. A first read never waits.
  */
+
+import { ReadBudget } from '../actors/kernel/read-budget.ts'
 import { systemTimers } from '../core/clock.ts'
-import { ReadBudget } from '../observe/read-budget.ts'
 import type { DataSource } from './data-source.ts'
 
 /** A read of this duration pauses for half of the overdraft. */

@@ -5,7 +5,7 @@
  * its timestamp.
  */
 
-import { BUDGET_FACTOR } from '../observe/read-budget.ts'
+import { BUDGET_FACTOR } from '../actors/kernel/read-budget.ts'
 import type { DataSource } from './data-source.ts'
 import { type PageBudget, pageBudgetOf } from './page-budget.ts'
 

@@ -4,12 +4,12 @@
  * refreshed in the background, by default using at most 5 % of the time.
  */
 import type { BackendActor } from '../actors/kernel/backend-actor.ts'
+import { BUDGET_FACTOR } from '../actors/kernel/read-budget.ts'
 import type { QueueStats } from '../backends/protocol/index.ts'
 import { dueCount } from '../backends/shared/due-counts.ts'
 import type { Clock } from '../core/clock.ts'
 import { JOB_STATES } from '../core/job.ts'
 import { replayedField } from '../core/replayed.ts'
-import { BUDGET_FACTOR } from '../observe/read-budget.ts'
 
 const QUICK_LIMIT = 1_000
 /** The count that a store reports when it stopped at `QUICK_LIMIT`. */

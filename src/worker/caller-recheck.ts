@@ -2,6 +2,8 @@
  * Makes one worker of the namespace check the callers of sub-jobs after a failover or a restart of the server. A caller
  * never polls, so it would never resume if the store had lost its sub-jobs or the signal that resumes it.
  */
+
+import { ReadBudget } from '../actors/kernel/read-budget.ts'
 import type { ServiceHost, WorkerService } from '../actors/worker-service.ts'
 import { delay } from '../core/clock.ts'
 import { DEFAULTS } from '../core/options/config.ts'
@@ -10,8 +12,6 @@ import type { Engine } from './engine.ts'
 
 /** A call that began on the old server can still store its checkpoint on the new one. */
 const DELAY_MS = DEFAULTS.callDeadlineMs
-/** The check reads the whole backlog of a store that has just recovered, so it pauses for 95 % of its time. */
-const PAUSE_FACTOR = 19
 
 /** The check stays due in the other workers, in case one of them takes the lock over. */
 export function recheckCallers(engine: Engine, { fleet }: ServiceHost): WorkerService {
@@ -27,12 +27,10 @@ export function recheckCallers(engine: Engine, { fleet }: ServiceHost): WorkerSe
     dueAt = Number.POSITIVE_INFINITY
     isChecking = true
     try {
-      let pageStartedAt = clock.monotonic()
-      for await (const _ of advanceGroups()) {
-        await delay(PAUSE_FACTOR * (clock.monotonic() - pageStartedAt), timers, true)
-        if (isStopped) break
-        pageStartedAt = clock.monotonic()
-      }
+      // The check reads the whole backlog of a store that has just recovered.
+      const budget = new ReadBudget(backend)
+      const pages = advanceGroups()[Symbol.asyncIterator]()
+      while (!isStopped && !(await budget.charge(() => pages.next())).done) await delay(budget.waitMs, timers, true)
     } catch (error) {
       schedule()
       if (!isStopped) warnOfError(warn, error, 'could not check the callers of sub-jobs, and will retry')

@@ -4,11 +4,11 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { ReadBudget } from '../../actors/kernel/read-budget.ts'
 import type { FinishedPage, Heartbeat } from '../../backends/protocol/index.ts'
 import { TERMINAL_STATES, type TerminalState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { SCHEDULED_JOB_MIN_MS } from '../../definitions/retention.ts'
-import { ReadBudget } from '../../observe/read-budget.ts'
 import { seenWorkers } from '../../worker/worker-list.ts'
 import type { Holdfast } from '../client.ts'
 import { clientInternals } from '../client-internals.ts'

@@ -1,8 +1,8 @@
 /** Decides how much of a backlog one check reads. An ordinary backlog is read whole, and a huge one in steps. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { ReadBudget } from '../../actors/kernel/read-budget.ts'
 import type { QueueStats, Reply } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES } from '../../core/job.ts'
-import { ReadBudget } from '../read-budget.ts'
 
 /** A `brief` or `continued` scan stops at a bound, and the client's next check resumes it. A `complete` one pauses. */
 export type ScanMode = 'brief' | 'continued' | 'complete'

@@ -3,8 +3,8 @@
  * load the store no more than one does.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { ReadBudget } from '../../actors/kernel/read-budget.ts'
 import { delay } from '../../core/clock.ts'
-import { ReadBudget } from '../read-budget.ts'
 
 /** A page of a list takes at least this many requests, one after another. */
 const LIST_ROUND_TRIPS = 2

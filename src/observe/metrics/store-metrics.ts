@@ -2,12 +2,13 @@
  * Reads the store's gauges during a scrape. It recounts at most every 5 s, and only within its read budget. The store
  * never delays a scrape: a slow store is reported with its previous count, and an unavailable one without any.
  */
+
+import type { ReadBudget } from '../../actors/kernel/read-budget.ts'
 import type { QueuePolicy, QueueStats } from '../../backends/protocol/index.ts'
 import { type Clock, type Timers, withDeadline } from '../../core/clock.ts'
 import { JOB_STATES } from '../../core/job.ts'
 import type { StreamInfo } from '../../definitions/stream.ts'
 import type { TopicInfo } from '../../definitions/topic.ts'
-import type { ReadBudget } from '../read-budget.ts'
 import type { DemandInput, KeyReading } from './demand.ts'
 import type { MetricName, Sample, Samples } from './metric-list.ts'
 import { Counts, NAMES_MAX, OTHER, Series } from './series.ts'

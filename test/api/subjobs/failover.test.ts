@@ -14,18 +14,23 @@ const handlers = [
 const withUnreadableValues = <Reply>(reply: Reply): Reply =>
   JSON.parse(JSON.stringify(reply), (key, value) => (key === 'value' ? 'not JSON' : value))
 
+const withoutCheckpoints = (key: string, value: unknown): unknown => (key === 'steps' ? undefined : value)
+
 /** Suspends a caller. Until `failOver`, the calls for which `isLost` returns true go to another store. */
 async function callerOnLosingStore(isLost: (type: string, request: string) => boolean) {
   const other = virtualClient(() => ({})).store
-  const faults = { isLosing: true, failingLists: 0, lists: 0, listMs: 0, unreadableId: '' }
+  const faults = { isLosing: true, failingLists: 0, lists: 0, listMs: 0, stallsMs: [] as number[], unreadableId: '' }
   const { world, process, client } = virtualClient((store) => ({
     call(type, request) {
       if (type === 'job.list' && faults.lists++ < faults.failingLists) return Promise.reject(new Error('no list'))
-      if (type === 'job.list' && faults.listMs > 0)
-        return new Promise((resolve) => process.set(() => resolve(store.call(type, request)), faults.listMs))
+      const listMs = type === 'job.list' ? (faults.stallsMs.shift() ?? faults.listMs) : 0
+      if (listMs > 0) return new Promise((resolve) => process.set(() => resolve(store.call(type, request)), listMs))
       if (type === 'job.steps' && JSON.stringify(request).includes(`"${faults.unreadableId}"`))
         return store.call(type, request).then((reply) => withUnreadableValues(reply))
-      return (faults.isLosing && isLost(type, JSON.stringify(request)) ? other : store).call(type, request)
+      if (!faults.isLosing || !isLost(type, JSON.stringify(request))) return store.call(type, request)
+      // The other store does not know the lease.
+      if (type === 'job.update') return store.call(type, JSON.parse(JSON.stringify(request), withoutCheckpoints))
+      return other.call(type, request)
     },
     serverChanges: () => (faults.isLosing ? 0 : 1),
   }))
@@ -72,6 +77,17 @@ it('fails the call if its sub-jobs were lost, and a replay runs them', async () 
   )
   expect(await failOver()).toMatchObject({ state: 'dlq', lastFailure: { code: 'INVOKE_FAILED' } })
   expect(await resume()).toEqual([10, 20])
+})
+
+it.each([
+  ['its sub-jobs', 'isEnqueued'],
+  ['all its checkpoints', 'subJobs'],
+])('repeats a call that has lost %s, but not the suspension of its caller', async (_, lostField) => {
+  const { failOver } = await callerOnLosingStore(
+    (type, request) =>
+      (type === 'job.enqueue' && request.includes('parts/')) || (type === 'job.update' && request.includes(lostField)),
+  )
+  expect(await failOver()).toMatchObject({ state: 'completed', output: [10, 20] })
 })
 
 it('resumes a caller although a worker that has missed the failover holds the other locks', async () => {
@@ -122,6 +138,15 @@ it('checks once per failover, however many workers run', async () => {
   const before = faults.lists
   await failOver()
   expect(faults.lists - before).toBe(1)
+})
+
+it('continues the check within a minute after a page has stalled', async () => {
+  const { failOver, addBacklog, faults } = await callerOnLosingStore(isSignal)
+  await addBacklog(150)
+  const before = faults.lists
+  faults.stallsMs.push(7_000)
+  await failOver()
+  expect(faults.lists - before).toBe(2)
 })
 
 it('leaves most of the time of a slow store to the workers', async () => {

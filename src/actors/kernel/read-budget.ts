@@ -3,8 +3,8 @@
  * ordinary size. Beyond it, each read is followed by a pause of 19 times its cost. The cost is the read's duration
  * without the network's latency, which does not load the store.
  */
-import type { BackendActor } from '../actors/kernel/backend-actor.ts'
-import { delay } from '../core/clock.ts'
+import { delay } from '../../core/clock.ts'
+import type { BackendActor } from './backend-actor.ts'
 
 /** A tool may use one of this many milliseconds. */
 export const BUDGET_FACTOR = 20
