@@ -102,7 +102,8 @@ describe('at maxmemory while jobs run', () => {
     const jobs = await Promise.all([1, 2, 3].map((input) => hf.enqueue(task, input, { maxAttempts: 1 })))
     await hf.worker({ handlers: [handler], ...QUICK, lease: '30s' })
     await retryUntil(async (see) => see((await hf.stats()).counts.running) === 3, 'all run')
-    await limitMemory(server, 0)
+    // Redis frees about 150 kB of buffers shortly after a worker has started.
+    await limitMemory(server, -500_000)
     expect(await rejection(hf.enqueue(task, PAYLOAD))).toMatchObject({ code: 'STORE_FULL' })
     full.open()
     expect(await Promise.all(jobs.map((job) => job.result()))).toEqual(['done', 'done', 'done'])
