@@ -76,14 +76,17 @@ it('stores nothing for a waiting workflow, says what to purge, and continues aft
     async (see) => see((await hf.health()).warnings.map(({ text }) => text)).some((text) => text.includes(advice)),
     'the finding',
   )
-  // The explanation has the advice before the job is postponed, and the history lists a running attempt.
   await eventually(async (see) => {
     const explanation = see(await hf.explain(jobs[1].id))
     return explanation?.state === 'scheduled' && explanation.summary.includes(advice)
   }, 'the explanation of the postponed job')
+  // The worker tries a postponed job again and again, and the history lists an attempt while it runs.
+  await hf.pause('default')
+  await eventually(async (see) => see(await hf.get(jobs[1].id))?.state !== 'running', 'the end of the last try')
   expect((await hf.stats('default')).total).toBe(2)
   expect(await hf.steps(jobs[1].id)).toEqual([])
   expect(await hf.attempts(jobs[1].id)).toEqual([])
+  await hf.resume('default')
   await hf.purge('old', { state: 'completed' })
   expect(await Promise.all(jobs.map((job) => job.result()))).toEqual([1, 1])
   expect(await miscounts(server, stage.namespace)).toEqual([])
