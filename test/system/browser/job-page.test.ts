@@ -392,3 +392,22 @@ test('keeps all filters of a link with an unencoded question mark', async () => 
   await page.getByRole('button', { name: 'Remove filter text why?not' }).waitFor()
   expect(await page.getByRole('button', { name: 'Remove filter queue mail' }).count()).toBe(1)
 })
+
+test('shows what has happened to a finished job when the user returns to its page', async () => {
+  const { own, url } = await openOwnStore()
+  const { id } = await own.enqueue(send, { to: 'ada@example.com' })
+  await own.runUntilEmpty({ handlers: [handle(send, () => Promise.reject(new Error('no')))] })
+  const leaveDuring = async (change: () => Promise<unknown>): Promise<void> => {
+    await page.locator('nav.side').getByRole('link', { name: 'Workers' }).click()
+    await page.locator('dl.why').waitFor({ state: 'detached' })
+    await change()
+    await page.goBack()
+  }
+  await page.goto(`${url}/jobs/${id}`)
+  await page.getByRole('button', { name: 'Redrive', exact: true }).waitFor()
+  await leaveDuring(() => own.replay(id))
+  await page.getByRole('link', { name: 'Open the replay' }).waitFor()
+  expect(await page.getByRole('button', { name: 'Redrive', exact: true }).count()).toBe(0)
+  await leaveDuring(() => own.remove(id))
+  await page.getByText('Job not found').waitFor()
+})
