@@ -80,21 +80,16 @@ export class Module {
     return comment.value.replace(/^ *\* ?/gm, '').trim()
   }
 
-  isDeprecated(node) {
-    return this.docOf(node).includes('@deprecated')
-  }
-
-  /** Returns the declarations that the types in a node refer to, outside deprecated members. */
+  /** Returns the declarations that the types in a node refer to. */
   referencesIn(node) {
     if (node === null || typeof node !== 'object') return []
-    if (node.type?.endsWith('Signature') && this.isDeprecated(node)) return []
     const name = (node.typeName ?? node.exprName)?.name
     const found = name === undefined ? undefined : this.find(name)
     return [...(found ? [found] : []), ...Object.values(node).flatMap((child) => this.referencesIn(child))]
   }
 }
 
-/** Returns the exports of all typed entry points, without deprecated aliases. */
+/** Returns the exports of all typed entry points. */
 export async function publicDeclarations() {
   const { name: packageName, exports } = JSON.parse(read('package.json'))
   const all = new Set()
@@ -105,7 +100,6 @@ export async function publicDeclarations() {
     for (const name of module.exportedNames()) {
       const declaration = module.find(name)
       if (declaration?.name !== name) throw new Error(`cannot find the declaration of ${name}, exported by ${types}`)
-      if (declaration.nodes.every((node) => declaration.module.isDeprecated(node))) continue
       declaration.entries = [...new Set([...declaration.entries, `${packageName}${subpath.slice(1)}`])]
       declaration.isValue ||= name in values
       all.add(declaration)

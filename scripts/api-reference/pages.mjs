@@ -148,7 +148,7 @@ const index = (on) => `# API reference
 ${GENERATED}
 
 These pages list every function, method, option and type that Holdfast exports. Your editor shows the same text as
-JSDoc. Deprecated aliases are explained in the [upgrade guide](earlier-releases.md#lane-is-now-queue).
+JSDoc.
 
 | Page | Contents |
 |---|---|

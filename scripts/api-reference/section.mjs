@@ -51,20 +51,13 @@ export function headingOf(declaration) {
   return `${kindOf(declaration)} ${declaration.name}${entry.includes('/') && others.length === 0 ? ` (${entry})` : ''}`
 }
 
-/** Returns source text without `readonly`, deprecated members and mixins that only add deprecated members. */
+/** Returns source text without `readonly` and `Unset`. */
 function sourceOf(module, start, end) {
   return module.text
     .slice(start, end)
     .replaceAll(' | Unset', '')
     .replaceAll('?: Unset', '?: never')
-    .replace(/ *\/\*\* @deprecated.*\n.*\n/g, '')
-    .replace(/ & (\w+)\b(?!<)|\b(\w+) & /g, (all, after, before) => (isEmpty(module.find(after ?? before)) ? '' : all))
     .replace(/import\("[^"]+"\)\.|\breadonly (?=\[?[\w$]+\??(:| in ))/g, '')
-}
-
-function isEmpty(declaration) {
-  const members = declaration?.nodes[0].body?.body ?? []
-  return members.length > 0 && members.every((member) => declaration.module.isDeprecated(member))
 }
 
 function oneLine(module, node) {
@@ -91,7 +84,7 @@ function signatureOf(module, name, { typeParameters, params, returnType }) {
 /** Returns the members of a declaration. Members of a base interface that is not exported count as its own. */
 function membersOf({ module, nodes: [node], isValue }) {
   const own = (node.body?.body ?? (node.type === 'VariableDeclarator' ? typeOf(node)?.members : undefined) ?? [])
-    .filter((member) => !module.isDeprecated(member) && member.accessibility !== 'private')
+    .filter((member) => member.accessibility !== 'private')
     .filter((member) => member.key?.type !== 'PrivateIdentifier')
     .filter((member) => isValue || !(member.kind === 'constructor' || member.static))
     .map((member) => ({ module, member }))
@@ -154,9 +147,7 @@ export function sectionOf(declaration, linkTo) {
   const [node] = nodes
   const kind = kindOf(declaration)
   const referencesIn = (from, part) =>
-    withoutHelpers(from.referencesIn(part)).filter(
-      (each) => each !== declaration && each.name !== 'Unset' && !isEmpty(each),
-    )
+    withoutHelpers(from.referencesIn(part)).filter((each) => each !== declaration && each.name !== 'Unset')
   const links = (found) => [...new Set(found)].map((each) => `[\`${each.name}\`](${linkTo(each)})`).join(', ')
   const specific = (found) => found.filter((each) => !CONVENTIONAL.has(each.name))
   const related = (found) =>
@@ -176,8 +167,7 @@ export function sectionOf(declaration, linkTo) {
     const row = (text, more = '') =>
       `| \`${path}${member.optional ? '?' : ''}\` | ${cell(text)} | ${cell(`${from.docOf(member)} ${more}`).trim()} |`
     if (type?.members?.some((each) => from.docOf(each) !== '')) {
-      const inner = type.members.filter((each) => !from.isDeprecated(each))
-      return [row('`object`'), ...inner.flatMap((each) => rowsOf({ module: from, member: each }, `${path}.`))]
+      return [row('`object`'), ...type.members.flatMap((each) => rowsOf({ module: from, member: each }, `${path}.`))]
     }
     const text = span(type ? oneLine(from, type) : oneLine(from, member.value ?? member))
     const found = [...new Set(referencesIn(from, member))]
@@ -206,8 +196,8 @@ export function sectionOf(declaration, linkTo) {
 
   function body() {
     if (kind === 'function') {
-      const current = nodes.filter((member) => !module.isDeprecated(member)).map((member) => ({ module, member }))
-      return overloads(name, current)
+      const signatures = nodes.map((member) => ({ module, member }))
+      return overloads(name, signatures)
     }
     const isForeign = isInlined(declaration) && FOREIGN_SHAPES.test(module.path) && module.docOf(node) !== ''
     if (isForeign || isLargeConstant(declaration)) return [module.docOf(node)]
