@@ -1,6 +1,7 @@
 /** Reads the objects of a job filter. A condition that went unread would select more jobs than the caller asked for. */
 import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { refuseUnknown, show } from '../../core/options/config.ts'
+import { refuseUnknownKeys, show } from '../../core/options/config.ts'
+import { fieldNames, memberNames } from '../../core/options/member-names.ts'
 
 const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice('[object '.length, -1)
 
@@ -10,11 +11,8 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 const isOpaque = (value: object): boolean =>
   Object.keys(value).length === 0 && (tagOf(value) !== 'Object' || Symbol.iterator in value || 'then' in value)
 
-/** Includes getters, methods and inherited fields. `Object.prototype` is found by name, because Jest has a second one. */
-function hasMembers(value: object | null): boolean {
-  if (value === null || Object.hasOwn(value, 'isPrototypeOf')) return false
-  return Reflect.ownKeys(value).some((key) => key !== 'constructor') || hasMembers(Object.getPrototypeOf(value))
-}
+const hasOnlyHiddenMembers = (value: object): boolean =>
+  Object.keys(value).length === 0 && memberNames(value).length > 0
 
 function describe(value: unknown): string {
   if (!isObject(value) || ['Array', 'Date', 'Promise'].includes(tagOf(value))) return show(value)
@@ -28,7 +26,7 @@ const expectedObject = (field: string, example: string, value: unknown): Holdfas
 /** Returns a plain copy that is safe to spread. It includes the known fields that are getters or inherited. */
 export function readFilterFields<T extends object>(filter: T, known: ReadonlySet<string>, field: string): T {
   if (!isObject(filter) || isOpaque(filter)) throw expectedObject(field, "{ state: 'scheduled' }", filter)
-  refuseUnknown(filter, known, field)
+  refuseUnknownKeys(fieldNames(filter), known, field)
   const fields = [...known].filter((name) => name in filter).map((name) => [name, Reflect.get(filter, name)])
   // A method is not a condition, whatever its name. Only a builder has nothing else, and its methods fail validation.
   const values = fields.filter(([, value]) => typeof value !== 'function')
@@ -37,7 +35,7 @@ export function readFilterFields<T extends object>(filter: T, known: ReadonlySet
 
 /** Any name can be a condition here, so only own fields count. An object without them must really be empty. */
 export function readMetadataFields(metadata: unknown): readonly (readonly [name: string, value: unknown])[] {
-  if (!isObject(metadata) || Array.isArray(metadata) || (Object.keys(metadata).length === 0 && hasMembers(metadata)))
+  if (!isObject(metadata) || Array.isArray(metadata) || hasOnlyHiddenMembers(metadata))
     throw expectedObject('metadata', '{ tenant: 42 }', metadata)
   return Object.entries(metadata)
 }

@@ -162,7 +162,11 @@ const formatNames = (known: ReadonlySet<string>): string => [...known].sort().jo
 export function refuseUnknown(options: unknown, known: ReadonlySet<string>, field: string): void {
   if (typeof options !== 'object' || options === null)
     throw invalidArgument(field, `expected an object; valid options: ${formatNames(known)}`)
-  for (const key of Object.keys(options)) {
+  refuseUnknownKeys(Object.keys(options), known, field)
+}
+
+export function refuseUnknownKeys(keys: Iterable<string>, known: ReadonlySet<string>, field: string): void {
+  for (const key of keys) {
     if (known.has(key)) continue
     throw invalidArgument(
       `${field}.${key}`,

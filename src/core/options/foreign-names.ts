@@ -63,7 +63,6 @@ const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equival
         'debounce: { key, wait } replaces a job that has not started. To keep the first job and drop the new one, use unique',
     },
   ],
-  [['lane'], { names: ['queue', 'queues'] }],
   [
     ['queueName'],
     {

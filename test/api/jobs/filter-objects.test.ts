@@ -49,6 +49,10 @@ it.each(Object.entries(indirect))('applies %s in a filter, and rejects it as met
   expect(await select({ metadata: create('tenant') })).toEqual(REJECTED)
 })
 
+it.each(Object.entries(indirect))('rejects %s that is no condition', async (_, create) => {
+  expect(await select(create('typ'))).toEqual(REJECTED)
+})
+
 class Query {
   key(): string {
     return JSON.stringify(this)

@@ -80,8 +80,6 @@ describe('a URL', () => {
     ['pooler=transaction', { isPooled: true }],
     ['migrate=off&notify=off', { isMigrating: false, isNotifying: false }],
     ['migrate=on&notify=on', {}],
-    ['batch_lease=off', {}],
-    ['batch_lease=1000', {}],
     ['connections=100', { connections: 100 }],
     ['listen=off', { listen: null }],
     ['pgbouncer=true&connection_limit=1&pool_timeout=0', { isPooled: true, connections: 1 }],
@@ -145,8 +143,7 @@ describe('a URL', () => {
     'postgres://h?migrate=no',
     'postgres://h?notify=',
     'postgres://h?connections=0',
-    'postgres://h?batch_lease=0',
-    'postgres://h?batch_lease=1001',
+    'postgres://h?batch_lease=off',
     'postgres://h?connections=101',
     'postgres://h?connections=1e2',
     'postgres://h?listen=redis%3A%2F%2Fh',
@@ -225,9 +222,7 @@ describe("an application's pool", () => {
     expect(
       locationOfPool(pool, { schema: 'jobs', pooler: 'transaction', listen: false, notify: false, migrate: false }),
     ).toEqual({ ...plain, schema: 'jobs', isPooled: true, isMigrating: false, isNotifying: false, listen: null })
-    for (const batchLease of [false, true, 5])
-      expect(locationOfPool(pool, { batchLease })).toEqual(locationOfPool(pool))
-    for (const batchLease of [0, 1.5, 1_001]) expect(() => locationOfPool(pool, { batchLease })).toThrow('1 to 1000')
+    expect(() => locationOfPool(pool, { batchLease: false })).toThrow('batchLease')
     expect(locationOfPool(pool, { listen: 'postgres://h' }).listen).toEqual(TARGET)
   })
 
