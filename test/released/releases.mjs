@@ -1,4 +1,4 @@
-/** The releases whose stored data the tests open, oldest first. Each has a folder here that is named after `commit`. */
+/** The releases whose stored data the tests open, oldest first. Each has a folder here that is named after `version`. */
 export const RELEASES = [
   { version: '0.1.0', commit: 'c943da8' },
   { version: '0.2.0', commit: 'a62bca5' },
@@ -8,6 +8,7 @@ export const RELEASES = [
   { version: '0.9.0', commit: '9446bc59' },
   { version: '1.0.0', commit: 'ca1e6fcf' },
   { version: '1.1.0', commit: 'b306ea8b' },
+  { version: '1.2.0', commit: '1e61b750' },
 ]
 
 /** The release that must run side by side with the current build. */

@@ -67,7 +67,7 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
   let connection: Database.Database | Client
 
   beforeAll(async () => {
-    store = await STORES[dialect]('ebc863e0')
+    store = await STORES[dialect]('0.8.0')
     await (await connect(store.url, { logger: silent })).close()
     connection = dialect === 'sqlite' ? new Database(store.url.slice('sqlite:'.length)) : new Client(store.url)
     if (connection instanceof Client) await connection.connect()

@@ -18,7 +18,7 @@ it('counts replayed dead letters once migrate() has built the index that connect
   const database = await server.createDatabase()
   const url = server.urlOf({ database })
   const query = (text: string) => server.query(text, [], { database })
-  await query(postgresSchemaOf('9446bc59'))
+  await query(postgresSchemaOf('0.9.0'))
   await query(`INSERT INTO holdfast.namespace (name) VALUES ('${stage.namespace}');
     ALTER TABLE holdfast.archive ALTER steps SET STORAGE EXTERNAL;
     INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, expiry_day, namespace_id,

@@ -41,7 +41,7 @@ const addPartition = (day: number) =>
 
 /** Creates the schema of release 0.6.1, with `jobs` archived jobs of 1 kB in `archive_rest`. */
 async function createReleasedStore(jobs: number): Promise<void> {
-  await query(postgresSchemaOf('81c5d734'))
+  await query(postgresSchemaOf('0.6.1'))
   await addPartition(90_000)
   await query(`INSERT INTO holdfast.namespace (name) VALUES ('${stage.namespace}');
     INSERT INTO holdfast.archive (seq, created_at, updated_at, run_at, lease_epoch, finished_at, expiry_day, ns, priority,

@@ -16,7 +16,7 @@ it('a NUL character, a lone surrogate or an extreme timestamp does not break the
   const database = await server.createDatabase()
   const url = server.urlOf({ database })
   // Start from the schema of an earlier release.
-  await server.query(postgresSchemaOf('c943da8'), [], { database })
+  await server.query(postgresSchemaOf('0.1.0'), [], { database })
   const hf = await stage.client(url)
   const shown = ['ada', '\u{1F600}', 'C:\\u0000', '\\\\ud800', '\u0001']
   const hidden = ['a\u0000b', '\ud800', '\\\udc00', '\\\\\u0000']

@@ -11,7 +11,7 @@ import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { freshPath } from '../../../support/sqlite/support.ts'
 import { pathOf, postgresSchemaOf } from './store.ts'
 
-const COMMITS = RELEASES.map(({ commit }) => commit)
+const VERSIONS = RELEASES.map(({ version }) => version)
 
 async function expectTooOld(url: string): Promise<void> {
   for (const open of [() => connect(url), () => migrate(url), () => migrate(url, { dryRun: true })])
@@ -56,7 +56,7 @@ describe('SQLite', () => {
     return path
   }
 
-  test.each(COMMITS)('a new store and an upgraded store of %s have the same schema', async (release) => {
+  test.each(VERSIONS)('a new store and an upgraded store of %s have the same schema', async (release) => {
     const [upgraded, upgradedByHand] = [storeOf(release), storeOf(release)]
     const { sql } = await migrate(`sqlite:${upgradedByHand}`, { dryRun: true })
     new Database(upgradedByHand).exec(sql ?? '').close()
@@ -66,7 +66,7 @@ describe('SQLite', () => {
   })
 
   test('a store from before the first release is rejected', async () => {
-    const path = storeOf('c943da8')
+    const path = storeOf('0.1.0')
     new Database(path).exec('DELETE FROM holdfast_migration WHERE version > 3').close()
     await expectTooOld(`sqlite:${path}`)
   })
@@ -112,12 +112,12 @@ describe('PostgreSQL', () => {
   }
 
   test('a store from before the first release is rejected', async () => {
-    const { url, query } = await storeOf('c943da8')
+    const { url, query } = await storeOf('0.1.0')
     await query('DELETE FROM holdfast.migration WHERE version > 3')
     await expectTooOld(url)
   })
 
-  test.each(COMMITS)('a new store and an upgraded store of %s have the same schema', async (release) => {
+  test.each(VERSIONS)('a new store and an upgraded store of %s have the same schema', async (release) => {
     const [upgraded, upgradedByHand] = [await storeOf(release), await storeOf(release)]
     await migrate(upgraded.url)
     await upgradedByHand.query((await migrate(upgradedByHand.url, { dryRun: true })).sql ?? '')
@@ -126,7 +126,7 @@ describe('PostgreSQL', () => {
   })
 
   test("an upgrade keeps users' grants, revocations and views, and rewrites no table or index", async () => {
-    const { url, query } = await storeOf('81c5d734')
+    const { url, query } = await storeOf('0.6.1')
     await query(`CREATE ROLE app;
       GRANT SELECT ON holdfast.jobs, holdfast.gate TO app;
       GRANT EXECUTE ON FUNCTION holdfast.enqueue, holdfast.job_insert TO app, PUBLIC;

@@ -9,6 +9,7 @@ import { describeFeatures } from './feature-store.suite.ts'
 import { type Fixture, useFixture } from './fixture.ts'
 import { describeJobs } from './job-store.suite.ts'
 import type { Route } from './move.ts'
+import { describeRedrives } from './redrive-store.suite.ts'
 import { describeWaits } from './wait-store.suite.ts'
 import { describeWaiters } from './waiter-store.suite.ts'
 import { describeWorkflows } from './workflow-store.suite.ts'
@@ -23,6 +24,7 @@ const SCENES = [
   describeEvents,
   describeWaiters,
   describeWaits,
+  describeRedrives,
 ]
 
 export function describeStores(release: string, routes?: Readonly<Record<Fixture['name'], Route>>): void {

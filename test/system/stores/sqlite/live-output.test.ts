@@ -52,7 +52,7 @@ it('hides the chunks that a manual deletion left under a reused sequence number'
 
 it('an upgrade deletes only the chunks whose job no longer exists', async () => {
   const path = freshPath()
-  copyFileSync(pathOf('81c5d734', 'sqlite.file'), path)
+  copyFileSync(pathOf('0.6.1', 'sqlite.file'), path)
   const old = new Database(path)
   old.exec(`DELETE FROM holdfast_job_chunk; DELETE FROM holdfast_job_emitter;
     INSERT INTO holdfast_job_chunk SELECT seq, created_at, 1, 1, x'' FROM holdfast_job LIMIT 1;
