@@ -41,12 +41,7 @@ class SlowFirst extends BaseSequencer {
 /** The settings of every test run. The configurations in test/system/{servers,runtimes} add their own files. */
 export const base = defineConfig({
   resolve: {
-    alias: [
-      ...entryPoints,
-      // The recorded program of 0.2.0 names `holdfast/testing` by this path. tsconfig.test.json maps it too.
-      { find: '#dist/src/testing', replacement: `${dist}/src/integrations/testing` },
-      { find: /^#dist\//, replacement: `${dist}/` },
-    ],
+    alias: [...entryPoints, { find: /^#dist\//, replacement: `${dist}/` }],
   },
   test: {
     // Let Node load the build directly, so that it is not transformed again for each test file.

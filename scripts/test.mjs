@@ -4,8 +4,7 @@
 //   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
 //   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds and one store per chaos file
 //   --all      with --stores: every set, so every suite on every store, with a tenth of the seeds
-//   --release  every set with all seeds, the planted bugs, the network faults, and the previous release's tests on
-//              every store
+//   --release  every set with all seeds, the planted bugs and the network faults
 //   --part=X   with --release: one of RELEASE_PARTS
 //   --explore  all randomised tests, from a random seed
 //
@@ -38,7 +37,6 @@ const FILES_AT_ONCE = {
 }
 /** The conformance suites use short leases in real time, so they never run beside the process-heavy files. */
 const STORE_STAGES = [['conformance'], ['stores', 'processes']]
-const PREVIOUS_RELEASE = ['scripts/test-compatibility.mjs', '--all-stores']
 const NETWORK = 'test/tools/network/run.mjs'
 /** Keep each part below an hour on two cores. Its `scripts` need Linux, and run after its stages. */
 const RELEASE_PARTS = {
@@ -48,9 +46,6 @@ const RELEASE_PARTS = {
   slow: { stages: [['release']] },
   planted: { scripts: [['test/tools/mutants/run.mjs']] },
   network: { scripts: [[NETWORK], [NETWORK, '--planted']] },
-  'previous-1': { scripts: [[...PREVIOUS_RELEASE, '--shard=1/3']] },
-  'previous-2': { scripts: [[...PREVIOUS_RELEASE, '--shard=2/3']] },
-  'previous-3': { scripts: [[...PREVIOUS_RELEASE, '--shard=3/3']] },
 }
 const ofAllParts = (field) => Object.values(RELEASE_PARTS).flatMap((part) => part[field] ?? [])
 /** The stages run in order, and the sets of one stage run at the same time. */

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { connect } from 'holdfast'
 import { afterAll, expect } from 'vitest'
+import { dispatch } from '#dist/src/cli/dispatch.js'
 import { removeFolder } from './platform.ts'
-import { dispatch } from './port.ts'
 import { silent } from './silent.ts'
 
 const DIST = process.env.HOLDFAST_DIST ?? fileURLToPath(new URL('../../dist', import.meta.url))

@@ -3,7 +3,7 @@
 import { HoldfastError } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
-import { localSubscription } from './port.ts'
+import { localSubscription } from '#dist/src/backends/shared/local.js'
 
 /** The same store, with some members replaced. */
 export function over(backend: Backend, changes: Partial<Backend>): Backend {

@@ -14,8 +14,10 @@ import type {
   RenewOutcome,
   StoredJob,
 } from '#dist/src/backends/protocol/index.js'
+import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { createUlidFactory, DEFAULT_RETRY, systemClock, systemRandom } from './port.ts'
+import { createUlidFactory, systemRandom } from '#dist/src/core/random.js'
+import { DEFAULT_RETRY } from '#dist/src/definitions/retry-policy.js'
 
 export const ulid = createUlidFactory(systemClock, systemRandom)
 

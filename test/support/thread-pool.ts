@@ -2,10 +2,11 @@
 
 import { defineJob, inThread } from 'holdfast'
 import type { PoolOptions } from '#dist/src/actors/pool/pool-actor.js'
+import { PoolActor } from '#dist/src/actors/pool/pool-actor.js'
 import type { ThreadServices } from '#dist/src/actors/pool/run-services.js'
 import type { ThreadOutcome, ThreadRun, ThreadTask } from '#dist/src/actors/pool/thread-run.js'
+import { systemTimers } from '#dist/src/core/clock.js'
 import type { Isolation, IsolationOptions } from '#dist/src/definitions/isolation.js'
-import { PoolActor, systemTimers } from './port.ts'
 
 export const handlerUrl = (name: string): URL => new URL(`./handlers/${name}`, import.meta.url)
 export const behaviour = handlerUrl('thread-behaviour.mjs')

@@ -1,10 +1,11 @@
 /** A client in virtual time on a memory store whose methods a test can replace. It captures its log lines. */
 import { pino } from 'pino'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import type { Holdfast } from '#dist/src/client/client.js'
+import { connectWith } from '#dist/src/client/client.js'
 import type { ConnectOptions } from '#dist/src/client/connect-options.js'
 import { over } from './faulty-backend.ts'
-import { connectWith, MemoryBackend } from './port.ts'
 import { SeededRandom } from './simulation/random.ts'
 import { type VirtualProcess, World } from './simulation/virtual-time.ts'
 

@@ -3,8 +3,14 @@
  * or PostgreSQL, on an imitation of the server's lists or its notification channel.
  */
 import { pino } from 'pino'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
+import { parsePayload } from '#dist/src/backends/postgres/notify/channel.js'
+import { Notifier } from '#dist/src/backends/postgres/notify/notifier.js'
+import { Wake as PostgresWake } from '#dist/src/backends/postgres/notify/wake.js'
+import { Wake as RedisWake } from '#dist/src/backends/redis/notify/wake.js'
+import { queuesToWake } from '#dist/src/backends/sql/jobs/wake-hints.js'
+import { connectWith } from '#dist/src/client/client.js'
 import { over } from './faulty-backend.ts'
-import { connectWith, MemoryBackend, Notifier, PostgresWake, parsePayload, queuesToWake, RedisWake } from './port.ts'
 import { SeededRandom } from './simulation/random.ts'
 import { World } from './simulation/virtual-time.ts'
 import { settledAt } from './virtual-client.ts'

@@ -3,12 +3,12 @@ import { defineLimit, type JobContext } from 'holdfast'
 import { answerApproval, durableModel, durableTools } from 'holdfast/ai'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import { chatApp, textMessage } from '../../support/ai/chat-app.ts'
 import { expectTranscript, transcriptOf } from '../../support/ai/chat-pages.ts'
 import { finish, type Script, SDKS, toolCall } from '../../support/ai/sdks.ts'
 import { eventually, gate } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { clientInternals } from '../../support/port.ts'
 
 const FAILURE = [{ type: 'error', error: new Error('down') }]
 const REFUND = [toolCall('refund'), finish('tool-calls')]

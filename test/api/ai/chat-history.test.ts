@@ -7,11 +7,11 @@ import { connect } from 'holdfast'
 import { chatHistory, defineChat } from 'holdfast/ai'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import { chatApp, textMessage } from '../../support/ai/chat-app.ts'
 import { expectTranscript, support, transcriptOf } from '../../support/ai/chat-pages.ts'
 import { finish, type Script, SDKS, toolCall } from '../../support/ai/sdks.ts'
 import { gate } from '../../support/event.ts'
-import { clientInternals } from '../../support/port.ts'
 
 const OLD = [textMessage('user', 'Vegan'), textMessage('assistant', 'Noted')]
 const REPLY = textMessage('assistant', 'Operator')

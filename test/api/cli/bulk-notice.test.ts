@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { it, type TestContext } from 'vitest'
+import { dispatch } from '#dist/src/cli/dispatch.js'
 import { temporaryFolder } from '../../support/cli.ts'
 import { eventually } from '../../support/event.ts'
-import { dispatch } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 
 const folder = temporaryFolder()

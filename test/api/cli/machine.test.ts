@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { type AnyStateNode, createMachine } from 'xstate'
+import { TRANSITIONS } from '#dist/src/core/job-machine.js'
 import { MARKUP, order, tangle } from '../../support/chart-machines.mjs'
 import { runInProcess, temporaryFolder } from '../../support/cli.ts'
-import { TRANSITIONS } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 
 const url = `sqlite:${join(temporaryFolder(), 'jobs.db')}`

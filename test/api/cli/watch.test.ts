@@ -2,11 +2,11 @@
 import { join } from 'node:path'
 import { connect, defineJob, handle } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, startCli, temporaryFolder } from '../../support/cli.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
 import { runRedraft, runTalk, runVideo, startTalk } from '../../support/pipeline.ts'
 import { requirePosix } from '../../support/platform.ts'
-import { dispatch } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 
 const folder = temporaryFolder()

@@ -2,8 +2,8 @@
 import { defineJob, HoldfastError, handle, retry } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
+import { delay } from '#dist/src/core/clock.js'
 import { charge, decline, refund } from '../../support/hooks.ts'
-import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const OUTAGE_MS = 30_000

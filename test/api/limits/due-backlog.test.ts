@@ -2,9 +2,9 @@
 
 import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
+import { DUE_BACKLOG_WAIT_MS } from '#dist/src/actors/dispatch/due-backlog-wait.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { ClaimResult, Request } from '#dist/src/backends/protocol/index.js'
-import { DUE_BACKLOG_WAIT_MS } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const EMPTY: ClaimResult = { jobs: [], more: false, dueInMs: null, deadlined: [] }

@@ -2,7 +2,7 @@
 import { defineJob, defineLimit, handle, handleBatch, type JobContext, type LimitGrant, retry, Snooze } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { LimitChange } from '#dist/src/backends/protocol/index.js'
-import { changeLimit } from '../../support/port.ts'
+import { changeLimit } from '#dist/src/backends/shared/named-limit.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const WINDOW_MS = 5_000

@@ -3,6 +3,8 @@ import { connect, defineJob, type Holdfast, HoldfastError, handle, handleBatch, 
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { JobUpdate, MessageType, Request } from '#dist/src/backends/protocol/index.js'
+import { connectWith } from '#dist/src/client/client.js'
+import { delay } from '#dist/src/core/clock.js'
 import { gate } from '../../support/event.ts'
 import {
   attemptsAndValues,
@@ -15,7 +17,6 @@ import {
   sceneHandler,
   WORKFLOW_OUTPUT,
 } from '../../support/live-output.ts'
-import { connectWith, delay } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'

@@ -2,9 +2,9 @@
 import { HoldfastError, handle } from 'holdfast'
 import { expect, test } from 'vitest'
 import type { Request } from '#dist/src/backends/protocol/index.js'
+import { delay } from '#dist/src/core/clock.js'
 import { codeOf, rejection } from '../../support/event.ts'
 import { beforeCalls, collectValues, emits, range } from '../../support/live-output.ts'
-import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: O13.

@@ -2,10 +2,10 @@
 import { rehearse } from 'holdfast/testing'
 import { durableActor, handleMachine } from 'holdfast/xstate'
 import { describe, expect, it, vi } from 'vitest'
+import { readUlidTime } from '#dist/src/core/random.js'
 import { HOUR } from '../../support/deduplication.ts'
 import { errand, handlers, logWhenIdle, startErrand } from '../../support/errand.ts'
 import { codeOf, eventually, gate, rejection } from '../../support/event.ts'
-import { readUlidTime } from '../../support/port.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 import { captureWarnings } from '../../support/warnings.ts'
 

@@ -4,7 +4,8 @@
  */
 import { type ConnectOptions, defineJob, HoldfastError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { checkFindings, readAllWorkers } from '../../support/port.ts'
+import { checkFindings } from '#dist/src/cli/doctor/findings.js'
+import { readAllWorkers } from '#dist/src/client/full-health.js'
 import { heartbeatOf } from '../../support/protocol.ts'
 import { stage } from './stage.ts'
 

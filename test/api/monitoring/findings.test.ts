@@ -2,8 +2,9 @@
 import { defineJob, HoldfastError, handle, handleBatch, retry } from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { Admission } from '#dist/src/actors/features/admission/admission.js'
+import { readFullHealth } from '#dist/src/client/full-health.js'
 import { queuesHeadline } from '../../../src/dashboard/ui/queue-state.ts'
-import { Admission, readFullHealth } from '../../support/port.ts'
 import { announce, claimOne, heartbeatOf } from '../../support/protocol.ts'
 import { stage } from './stage.ts'
 

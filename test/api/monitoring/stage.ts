@@ -1,7 +1,7 @@
 /** Runs clients on one store in virtual time. The first client has no workers, and serves the dashboard. */
 import type { ConnectOptions, DashboardOptions } from 'holdfast'
+import { openClient } from '#dist/src/client/client.js'
 import { over } from '../../support/faulty-backend.ts'
-import { openClient } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'

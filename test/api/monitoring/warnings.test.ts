@@ -4,9 +4,12 @@ import { type ConnectOptions, defineJob, handle } from 'holdfast'
 import { pino } from 'pino'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
+import { openClient } from '#dist/src/client/client.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { gate } from '../../support/event.ts'
 import { losingReplies } from '../../support/faulty-backend.ts'
-import { MemoryBackend, openClient, systemClock, systemRandom, systemTimers } from '../../support/port.ts'
 import { runFailedTrip } from '../../support/saga.ts'
 
 const PLATFORM = { clock: systemClock, timers: systemTimers, random: systemRandom }

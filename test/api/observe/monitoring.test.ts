@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { JOB_STATES } from 'holdfast'
 import { expect, it } from 'vitest'
-import { METRICS } from '../../support/port.ts'
+import { METRICS } from '#dist/src/observe/metrics/metric-list.js'
 
 const read = (file: string): string => readFileSync(fileURLToPath(new URL(`../../../${file}`, import.meta.url)), 'utf8')
 const alerts = read('examples/monitoring/alerts.yaml')

@@ -10,8 +10,8 @@ import {
 import { BasicTracerProvider } from '@opentelemetry/sdk-trace-base'
 import { connect, defineJob, type Holdfast, handle, inThread, retry } from 'holdfast'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { eventually } from '../../support/event.ts'
-import { MemoryBackend } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 
 beforeAll(() => {

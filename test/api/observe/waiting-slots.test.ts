@@ -1,7 +1,7 @@
 /** Tests the warning, the explanation and the health of a worker whose handlers all wait for other jobs. */
 import { defineJob, handle, type JobContext, type JobHandle, type Middleware } from 'holdfast'
 import { expect, it } from 'vitest'
-import { delay } from '../../support/port.ts'
+import { delay } from '#dist/src/core/clock.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const [outer, inner] = [defineJob<number>('outer'), defineJob('inner')]

@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import { connect, defineJob, type Handler, handle, inThread, type JobHandle, type WorkerOptions } from 'holdfast'
 import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { delay } from '#dist/src/core/clock.js'
 import { cliOnFile, temporaryFolder } from '../../support/cli.ts'
 import { eventually } from '../../support/event.ts'
 import { valueIn } from '../../support/observe/exposition.ts'
-import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const [big, small, plain] = [defineJob<number>('big'), defineJob<number>('small'), defineJob<number>('plain')]

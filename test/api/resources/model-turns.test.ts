@@ -1,9 +1,9 @@
 /** Tests how models share devices, in virtual time. The worker is real, and the threads of the models are simulated. */
 import { defineJob, handle, type JobContract } from 'holdfast'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { Admission } from '#dist/src/actors/features/admission/admission.js'
 import type { AnyHandler } from '#dist/src/actors/features/admission/capacity.js'
 import type { Model } from '#dist/src/actors/pool/model.js'
-import { Admission } from '../../support/port.ts'
 import { seeds } from '../../support/seeds.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'

@@ -2,9 +2,9 @@
 import { connect, defineJob, type HoldfastError, handle, inThread, type JobContext } from 'holdfast'
 import { pino } from 'pino'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { delay } from '#dist/src/core/clock.js'
 import { gate } from '../../support/event.ts'
 import { beforeCalls } from '../../support/live-output.ts'
-import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const caller = defineJob<null>('caller')

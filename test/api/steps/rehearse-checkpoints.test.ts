@@ -2,8 +2,8 @@
 import { connect, defineJob, handle, type JobContext } from 'holdfast'
 import { rehearse } from 'holdfast/testing'
 import { expect, it, vi } from 'vitest'
+import { toJson } from '#dist/src/core/values/json-value.js'
 import { callbacks, renderHandler } from '../../support/callbacks.ts'
-import { toJson } from '../../support/port.ts'
 
 const order = defineJob('order')
 const charge = vi.fn(() => new Map([['cents', 5n]]))

@@ -2,8 +2,8 @@
 import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
 import { rehearse } from 'holdfast/testing'
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest'
+import { delay } from '#dist/src/core/clock.js'
 import { eventually } from '../../support/event.ts'
-import { delay } from '../../support/port.ts'
 import { silent } from '../../support/silent.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

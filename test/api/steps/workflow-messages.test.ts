@@ -1,7 +1,7 @@
 /** Tests that the errors of sub-jobs, hooks and live output name the fix. */
 import { connect, defineJob, handle, type JobContext } from 'holdfast'
 import { expect, onTestFinished, test } from 'vitest'
-import { delay } from '../../support/port.ts'
+import { delay } from '#dist/src/core/clock.js'
 import { silent } from '../../support/silent.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

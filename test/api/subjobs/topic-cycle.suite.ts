@@ -1,7 +1,7 @@
 /** Tests sub-jobs that lead back to the topic of a caller, and the explanation of a job behind a suspended head. */
 import { handle, type JobContext } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { hashOfKey, partitionOf } from '../../support/port.ts'
+import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 import { caller, echo, range, UNSERVED } from '../../support/suites/subjobs/jobs.ts'
 import { captureWarnings } from '../../support/warnings.ts'

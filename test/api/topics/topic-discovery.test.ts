@@ -1,7 +1,8 @@
 /** Tests a worker whose queue becomes a topic while it runs. */
 import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
-import { delay, loadRendezvous } from '../../support/port.ts'
+import { delay } from '#dist/src/core/clock.js'
+import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 test('serves a queue that became a topic after the worker started', async () => {

@@ -3,8 +3,9 @@
  */
 import { defineJob, handle, type JobContract } from 'holdfast'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
+import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { withoutHints } from '../../support/faulty-backend.ts'
-import { hashOfKey, loadRendezvous, partitionOf } from '../../support/port.ts'
 import { announce, heartbeatOf } from '../../support/protocol.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 

@@ -1,7 +1,7 @@
 /** Tests in virtual time how a running worker notices that the store's clock was corrected. */
 import { defineJob, handle } from 'holdfast'
 import { expect, test } from 'vitest'
-import { MemoryBackend } from '../../support/port.ts'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import { storeOptions } from '../../support/store-options.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

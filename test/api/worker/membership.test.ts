@@ -2,7 +2,7 @@
 import { connect, defineJob, HoldfastError, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Request } from '#dist/src/backends/protocol/index.js'
-import { outcomeIn } from '../../support/port.ts'
+import { outcomeIn } from '#dist/src/core/series.js'
 import { silent } from '../../support/silent.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 

@@ -3,8 +3,8 @@
  */
 import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { MAX_WAIT_MS } from '#dist/src/actors/dispatch/prefetch.js'
 import { type Gate, gate } from '../../support/event.ts'
-import { MAX_WAIT_MS } from '../../support/port.ts'
 import type { World } from '../../support/simulation/virtual-time.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

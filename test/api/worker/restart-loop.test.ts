@@ -1,7 +1,7 @@
 /** Tests jobs that graceful shutdowns interrupt again and again. Runs in virtual time. */
 import { defineJob, handle, type JobContext, Snooze } from 'holdfast'
 import { expect, it } from 'vitest'
-import { INTERRUPTIONS_MAX } from '../../support/port.ts'
+import { INTERRUPTIONS_MAX } from '#dist/src/rules/steps/interruptions.js'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: F21.

@@ -2,7 +2,7 @@
 import { getEventListeners } from 'node:events'
 import { defineJob, handle, retry } from 'holdfast'
 import { expect, it } from 'vitest'
-import { delay } from '../../support/port.ts'
+import { delay } from '#dist/src/core/clock.js'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
 const task = defineJob<number>('task')

@@ -1,7 +1,7 @@
 /** Tests the warning for a worker id that another process also uses. */
 import { defineJob, handle } from 'holdfast'
 import { expect, it } from 'vitest'
-import { delay } from '../../support/port.ts'
+import { delay } from '#dist/src/core/clock.js'
 import { announce, heartbeatOf } from '../../support/protocol.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 

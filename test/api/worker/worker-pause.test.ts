@@ -1,8 +1,8 @@
 /** The races of `worker.pause()` with claims, handlers and a shutdown, in virtual time. */
 import { defineJob, type Handler, handle, handleBatch, type Middleware, type WorkerOptions } from 'holdfast'
 import { expect, it } from 'vitest'
+import { delay } from '#dist/src/core/clock.js'
 import { losingReplies } from '../../support/faulty-backend.ts'
-import { delay } from '../../support/port.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 const task = defineJob<number>('task')

@@ -1,10 +1,10 @@
 /** A unique job that is enqueued while the owner of its key is being cancelled runs afterwards. */
 import { defineJob, type EnqueueOptions, type Holdfast, handle } from 'holdfast'
 import { expect, it } from 'vitest'
+import { originOf } from '#dist/src/core/origin.js'
 import { HOUR } from '../../support/deduplication.ts'
 import { retryUntil } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { originOf } from '../../support/port.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const sync = defineJob<string, string>('sync', { unique: () => 'k' })

@@ -1,9 +1,9 @@
 /** Tests the store's rules for `debounce` keys and follow-ups, as stated in `deduplication-messages.ts`. */
 import { retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { DEBOUNCE_SENDERS_MAX } from '#dist/src/backends/protocol/index.js'
 import { create, debounced, ENDINGS, HOUR, holders, MINUTE, send, unique } from '../../support/deduplication.ts'
 import { setPolicy } from '../../support/keys.ts'
-import { DEBOUNCE_SENDERS_MAX } from '../../support/port.ts'
 import {
   claim,
   claimOne,

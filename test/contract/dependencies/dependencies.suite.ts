@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { ClaimedJob, Dependency, Reply, Request } from '#dist/src/backends/protocol/index.js'
+import { CHILDREN_MAX } from '#dist/src/backends/protocol/index.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import {
   due,
@@ -14,7 +15,6 @@ import {
   putAfter,
   registerChild,
 } from '../../support/dependencies.ts'
-import { CHILDREN_MAX } from '../../support/port.ts'
 import {
   cancelled,
   claim,

@@ -5,7 +5,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, Claim, FinishedParent, Request, WithFinishedParents } from '#dist/src/backends/protocol/index.js'
+import { awaitSteps, runSteps } from '#dist/src/backends/transactional.js'
 import type { JobDefinition, JobId, TerminalState } from '#dist/src/core/job.js'
+import { recogniseTransaction } from '#dist/src/transactions/recognise.js'
 import { debounced, HOUR, send, unique } from '../../support/deduplication.ts'
 import {
   due,
@@ -17,7 +19,6 @@ import {
   putAfter,
   registerChild,
 } from '../../support/dependencies.ts'
-import { awaitSteps, recogniseTransaction, runSteps } from '../../support/port.ts'
 import {
   cancelled,
   claim as claimMany,

@@ -3,9 +3,10 @@
 import { defineJob, type Handler, type Holdfast, handle, inThread, PermanentError, RetryAfter, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
+import { decideFailure } from '#dist/src/backends/rules.js'
+import { FAILURE_CLASSES, failureClass } from '#dist/src/core/job.js'
 import { fc } from '../../support/fast-check.ts'
 import { requirePosix } from '../../support/platform.ts'
-import { decideFailure, FAILURE_CLASSES, failureClass } from '../../support/port.ts'
 import { put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

@@ -3,8 +3,8 @@ import { createInspector, type StatelyInspectionEvent } from '@statelyai/inspect
 import { defineJob, type Holdfast, handle, RetryAfter, Snooze } from 'holdfast'
 import { type InspectJobsOptions, inspectJobs } from 'holdfast/xstate'
 import { expect, it } from 'vitest'
+import { transitionsOf } from '#dist/src/admin/jobs/job-path.js'
 import { eventually } from '../../support/event.ts'
-import { transitionsOf } from '../../support/port.ts'
 import { claimOne, complete, put, release, requeue, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

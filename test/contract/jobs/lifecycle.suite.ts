@@ -3,8 +3,8 @@ import { defineJob, handle, JOB_STATES, type JobState, jobMachine } from 'holdfa
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef } from '#dist/src/backends/protocol/index.js'
+import { nextState } from '#dist/src/core/job-machine.js'
 import { codeOf } from '../../support/event.ts'
-import { nextState } from '../../support/port.ts'
 import {
   ACKS,
   cancelled,

@@ -1,7 +1,7 @@
 /** Tests that the field, the filter and the count agree on which dead letters were replayed. */
 import { defineJob, type Holdfast, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { sharedReplayId } from '../../support/port.ts'
+import { sharedReplayId } from '#dist/src/core/replay-id.js'
 import { put, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

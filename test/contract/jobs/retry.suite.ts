@@ -2,8 +2,9 @@
 
 import { defineJob, handle, RetryAfter, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { retryDelayMs } from '#dist/src/backends/rules.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { fc } from '../../support/fast-check.ts'
-import { retryDelayMs, systemRandom } from '../../support/port.ts'
 import { claim, claimOne, complete, put, renew, retryIn, sendAck, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

@@ -1,7 +1,7 @@
 /** Tests the claim order when more jobs become due together than one claim can promote or index. */
 import { describe, expect, it } from 'vitest'
+import { MOVED_PER_CLAIM_MAX } from '#dist/src/backends/sql/jobs/due.js'
 import { claimUpTo, countByKey, fill, HOUR, idsOf, keyOf, perHour, QUEUE, setPolicy } from '../../support/keys.ts'
-import { MOVED_PER_CLAIM_MAX } from '../../support/port.ts'
 import { claimResultOf, put } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

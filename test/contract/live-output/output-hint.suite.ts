@@ -2,8 +2,8 @@
 import { describe, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef } from '#dist/src/backends/protocol/index.js'
+import { outputHint } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
-import { outputHint } from '../../support/port.ts'
 import { claimOne, put, release, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

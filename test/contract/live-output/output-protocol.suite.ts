@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef, OutputChunk } from '#dist/src/backends/protocol/index.js'
-import { OUTPUT_PAGE_CHUNKS } from '../../support/port.ts'
+import { OUTPUT_PAGE_CHUNKS } from '#dist/src/backends/protocol/index.js'
 import { ACKS, claimOne, put, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

@@ -3,8 +3,8 @@ import { defineEntity } from 'holdfast'
 import { defineMachine, durableActor, handleMachine, type MachineOptions, sendToAll } from 'holdfast/xstate'
 import { expect, it } from 'vitest'
 import { type AnyStateMachine, createMachine } from 'xstate'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import { HOUR, MINUTE } from '../../support/deduplication.ts'
-import { clientInternals } from '../../support/port.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 export function stateVisitsSuite({ harness }: SuiteContext): void {

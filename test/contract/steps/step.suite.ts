@@ -10,7 +10,7 @@ import type {
   LeaseRef,
   NewSignal,
 } from '#dist/src/backends/protocol/index.js'
-import { SIGNALS_MAX, STEPS_PAGE } from '../../support/port.ts'
+import { SIGNALS_MAX, STEPS_PAGE } from '#dist/src/backends/protocol/index.js'
 import {
   claim,
   claimOne,

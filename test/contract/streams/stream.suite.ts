@@ -10,8 +10,8 @@ import type {
   Request,
   StoredEvent,
 } from '#dist/src/backends/protocol/index.js'
+import { streamHint } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
-import { streamHint } from '../../support/port.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const STREAM = 'orders'

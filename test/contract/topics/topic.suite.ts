@@ -3,9 +3,9 @@ import { defineJob, type Holdfast, handle, type JobId, retry, type WorkerOptions
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
+import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
 import { codeOf, eventually, gate, nextEvent, within } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { hashOfKey, partitionOf } from '../../support/port.ts'
 import {
   ACKS,
   announce,

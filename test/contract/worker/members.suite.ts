@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { MemberUpdate } from '#dist/src/backends/protocol/index.js'
+import { COUNTS_ONLY } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../support/event.ts'
-import { COUNTS_ONLY } from '../../support/port.ts'
 import { announce, heartbeatOf } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

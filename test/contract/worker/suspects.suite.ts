@@ -2,9 +2,9 @@
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Ack } from '#dist/src/backends/protocol/index.js'
+import { INTERRUPTIONS_MAX } from '#dist/src/rules/steps/interruptions.js'
 import { gate } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { INTERRUPTIONS_MAX } from '../../support/port.ts'
 import { claimOne, release, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

@@ -2,9 +2,9 @@
 import { defineJob, handle, handleBatch, type RetryPolicy, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { markNonce } from '#dist/src/backends/prefetch-rules.js'
 import { eventually, gate } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { markNonce } from '../../support/port.ts'
 import { claim, claimOf, history, put, stored } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 

@@ -1,9 +1,10 @@
 /** Test helpers that connect to a PostgreSQL server and build statements. */
 import { afterEach } from 'vitest'
 import type { OpenOptions } from '#dist/src/backends/postgres/connection/connect.js'
+import { openDatabase } from '#dist/src/backends/postgres/connection/connect.js'
 import type { PostgresDatabase, Prepared } from '#dist/src/backends/postgres/connection/database.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/connection/location.js'
-import { openDatabase, parsePostgresUrl } from '../port.ts'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { storeOptions } from '../store-options.ts'
 
 export interface Warning {

@@ -1,8 +1,9 @@
 /** Test helpers that migrate a PostgreSQL store and open it with default options. */
 
 import type { BackendOptions } from '#dist/src/backends/backend.js'
+import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import type { Limits } from '#dist/src/backends/postgres/connection/wiring.js'
-import { PostgresBackend, parsePostgresUrl } from '../port.ts'
 import type { PostgresServer } from '../servers/postgres-server.ts'
 import { storeOptions } from '../store-options.ts'
 

@@ -2,10 +2,11 @@
 import { createHash } from 'node:crypto'
 import { afterEach } from 'vitest'
 import type { ServersOptions } from '#dist/src/backends/redis/connection/connect.js'
+import { openServers } from '#dist/src/backends/redis/connection/connect.js'
 import type { RedisLocation } from '#dist/src/backends/redis/connection/location.js'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import type { LuaScript } from '#dist/src/lua/script.js'
-import { openServers, parseRedisUrl } from '../port.ts'
 import { storeOptions } from '../store-options.ts'
 
 export interface Warning {

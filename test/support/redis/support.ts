@@ -1,7 +1,10 @@
 /** Shared helpers for the Redis store tests: opening backends, building requests, and exercising the whole protocol. */
 
+import { RedisBackend } from '#dist/src/backends/redis/backend.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { parseRedisUrl, RedisBackend, systemClock, systemRandom } from '../port.ts'
+import { systemRandom } from '#dist/src/core/random.js'
 import { announce, heartbeatOf } from '../protocol.ts'
 
 export const openBackend = (url: string, namespace: string): Promise<RedisBackend> =>

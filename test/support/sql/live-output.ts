@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef, OutputChunk, Request } from '#dist/src/backends/protocol/index.js'
-import { OUTPUT_PAGE_BYTES } from '../port.ts'
+import { OUTPUT_PAGE_BYTES } from '#dist/src/backends/protocol/index.js'
 import { claimOne, complete, put, retryIn, sendAck } from '../protocol.ts'
 
 export interface OutputStore {

@@ -4,9 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Environment } from '#dist/src/backends/sqlite/connection/connection.js'
 import type { SqliteStoreOptions } from '#dist/src/backends/sqlite/store.js'
+import { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import type { Clock } from '#dist/src/core/clock.js'
+import { systemClock } from '#dist/src/core/clock.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
-import { SqliteStore, systemClock, systemRandom } from '../port.ts'
+import { systemRandom } from '#dist/src/core/random.js'
 
 export class ManualClock implements Clock {
   ms = 1_800_000_000_000

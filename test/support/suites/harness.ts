@@ -8,14 +8,16 @@
 import type { Backend, BackendOptions } from '#dist/src/backends/backend.js'
 import type { Capabilities } from '#dist/src/backends/capabilities.js'
 import type { Holdfast } from '#dist/src/client/client.js'
+import { openClient } from '#dist/src/client/client.js'
 import type { ConnectOptions } from '#dist/src/client/connect-options.js'
 import type { Clock } from '#dist/src/core/clock.js'
+import { systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import type { AppContext } from '#dist/src/definitions/app-context.js'
 import type { Transaction } from '#dist/src/transactions/caller-transaction.js'
 import type { NeedsContext, Worker, WorkerOptions } from '#dist/src/worker/worker.js'
 import { Child } from '../child.ts'
 import { withoutHints } from '../faulty-backend.ts'
-import { openClient, systemRandom, systemTimers } from '../port.ts'
 import { silent } from '../silent.ts'
 
 interface ChildAccess {

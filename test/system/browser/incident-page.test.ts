@@ -2,10 +2,13 @@
 
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
+import { connectWith } from '#dist/src/client/client.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { launchChromium } from '../../support/chromium.ts'
 import { serve } from '../../support/dashboard.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { connectWith, MemoryBackend, systemClock, systemRandom, systemTimers } from '../../support/port.ts'
 import * as protocol from '../../support/protocol.ts'
 import { silent } from '../../support/silent.ts'
 

@@ -1,5 +1,5 @@
 /** Runs repeated outages against one PostgreSQL server: server faults first, then network faults. */
-import { LIMITS } from '../../support/port.ts'
+import { LIMITS } from '#dist/src/backends/postgres/connection/wiring.js'
 import { miscounts } from '../../support/postgres/dump.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { postgresOutages } from './faults.ts'

@@ -7,7 +7,6 @@ import { type Client, Pool } from 'pg'
 import { afterEach, expect, it } from 'vitest'
 import { gate, retryUntil } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { isLaterTable } from '../../support/known-schema.ts'
 import { PostgresStage } from '../../support/postgres/stage.ts'
 import { seed } from '../../support/seeds.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
@@ -56,8 +55,6 @@ async function lockRandomRows(tx: Client, random: SeededRandom): Promise<void> {
     WHERE relnamespace = 'holdfast'::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition ORDER BY 1`)
   await tx.query(`BEGIN; SELECT setseed(${random.next()})`)
   for (const { relname } of tables) {
-    // This test cannot know how to fill such a table, or which work needs its rows.
-    if (isLaterTable(relname)) continue
     const rows = `holdfast.${relname} WHERE ${QUEUE_TABLES.includes(relname) ? "queue LIKE 'frozen-%'" : 'true'}`
     const text = `SELECT FROM ${rows} ORDER BY random() LIMIT (SELECT 1 + count(*) / 5 FROM ${rows}) FOR UPDATE SKIP LOCKED`
     if (OFTEN_EMPTY.includes(relname)) await tx.query(text)

@@ -1,6 +1,5 @@
 /** Starts each store that several processes can share, by name. */
 import Database from 'better-sqlite3'
-import { isLaterTable } from '../../support/known-schema.ts'
 import * as postgres from '../../support/postgres/dump.ts'
 import { recount } from '../../support/redis/recount/recount.ts'
 import * as redis from '../../support/redis/stage.ts'
@@ -48,8 +47,7 @@ const QUEUE_TABLE =
 const QUEUE_KEY =
   /:(meta|lanes|linked|keyspace(:provisional)?|workers|beats|members|member_changes|member_expiry|task_locks|task_lock_expiry|clock|series_names|series:.*|wake:.*|nudge:.*)$/
 
-/** A table of a later release may also describe queues or workers. */
-const isJobTable = (name: string): boolean => !QUEUE_TABLE.test(name) && !isLaterTable(name)
+const isJobTable = (name: string): boolean => !QUEUE_TABLE.test(name)
 
 function sqliteJobTables(path: string): readonly string[] {
   const database = new Database(path)

@@ -5,14 +5,14 @@
 import { join } from 'node:path'
 import type * as holdfast from 'holdfast'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import type * as port from '../../support/port.ts'
+import type * as internals from '#dist/src/client/client-internals.js'
 import { silent } from '../../support/silent.ts'
 import { CHAOS_STORES } from '../chaos/stores.ts'
 import { CURRENT_DIST, useRelease } from '../stores/released/use-release.ts'
 
 async function open(dist: string, url: string, options: holdfast.ConnectOptions) {
   const build: typeof holdfast = await import(join(dist, 'src/index.js'))
-  const { clientInternals }: typeof port = await import(join(dist, 'src/client/client-internals.js'))
+  const { clientInternals }: typeof internals = await import(join(dist, 'src/client/client-internals.js'))
   const hf = await build.connect(url, { logger: silent, ...options })
   onTestFinished(() => hf.close())
   return { build, hf, backend: clientInternals(hf).engine.backend }

@@ -7,8 +7,8 @@ import { join } from 'node:path'
 import type * as holdfast from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Claim, ClaimedJob } from '#dist/src/backends/protocol/index.js'
+import type * as internals from '#dist/src/client/client-internals.js'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import type * as port from '../../support/port.ts'
 import { claim, complete, sendAck } from '../../support/protocol.ts'
 import { silent } from '../../support/silent.ts'
 import { CHAOS_STORES } from '../chaos/stores.ts'
@@ -19,7 +19,7 @@ const per = '30d'
 
 async function open(dist: string, url: string) {
   const build: typeof holdfast = await import(join(dist, 'src/index.js'))
-  const { clientInternals }: typeof port = await import(join(dist, 'src/client/client-internals.js'))
+  const { clientInternals }: typeof internals = await import(join(dist, 'src/client/client-internals.js'))
   const hf = await build.connect(url, { logger: silent })
   const { backend } = clientInternals(hf).engine.backend
   return {

@@ -3,7 +3,7 @@ import { type ConnectOptions, connect, defineJob, handle } from 'holdfast'
 import { expect, onTestFinished } from 'vitest'
 import type { Mover } from '#dist/src/backends/mover.js'
 import type { ExportedKind, MovedJob, MoveRecords } from '#dist/src/backends/protocol/index.js'
-import { clientInternals } from '../../support/port.ts'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import { silent } from '../../support/silent.ts'
 
 export const FENCE = 'closed'

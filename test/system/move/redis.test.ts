@@ -1,9 +1,10 @@
 /** The Redis side of `holdfast move`, as a user with the documented permissions: closing, clearing and rare records. */
 import { defineJob, defineLimit, handle } from 'holdfast'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { MOVE_PAGE } from '#dist/src/backends/mover.js'
 import type { MovedJob, MovedQueue } from '#dist/src/backends/protocol/index.js'
+import { moveStore } from '#dist/src/cli/move/move.js'
 import { aclRules } from '../../../scripts/redis-commands.mjs'
-import { MOVE_PAGE, moveStore } from '../../support/port.ts'
 import { RedisCluster } from '../../support/servers/redis-cluster.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { ServerFolder } from '../../support/servers/server-process.ts'

@@ -1,7 +1,7 @@
 /** `holdfast move` copies the retention that workers have recorded. */
 import { defineJob, handle } from 'holdfast'
 import { expect, onTestFinished, test } from 'vitest'
-import { moveStore } from '../../support/port.ts'
+import { moveStore } from '#dist/src/cli/move/move.js'
 import { CHAOS_STORES } from '../chaos/stores.ts'
 import { openSide } from './records.ts'
 

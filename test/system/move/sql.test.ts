@@ -5,9 +5,10 @@ import { connect } from 'holdfast'
 import { Client } from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Mover } from '#dist/src/backends/mover.js'
+import { MOVE_PAGE } from '#dist/src/backends/mover.js'
+import { grantsFor } from '#dist/src/backends/postgres/migrate.js'
 import type { MovedJob } from '#dist/src/backends/protocol/index.js'
-import { IS_LATER_BUILD, isLaterTable, KNOWN_TABLES } from '../../support/known-schema.ts'
-import { grantsFor, MOVE_PAGE, tablesOf } from '../../support/port.ts'
+import { tablesOf } from '#dist/src/backends/sql/move/tables.js'
 import { silent } from '../../support/silent.ts'
 import { type ReleasedStore, STORES } from '../stores/released/store.ts'
 import { prepareWrites, TOPICS } from './closed-writes.ts'
@@ -100,12 +101,10 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
     const stored = await sql<{ name: string; columns: number }>(CATALOG[dialect].tables)
     const listed = [...tablesOf(dialect).map(({ name }) => name), 'namespace', 'migration']
     expect(stored.map(({ name }) => name).sort()).toEqual(listed.sort())
-    expect(KNOWN_TABLES).toEqual(expect.arrayContaining(listed.filter((name) => !isLaterTable(name))))
     for (const { name } of tablesOf(dialect).filter(({ fate }) => fate === 'moved')) {
       const columns = stored.find((table) => table.name === name)?.columns
       const known = COLUMN_COUNTS[name]?.[dialect === 'sqlite' ? 0 : 1]
-      if (IS_LATER_BUILD) expect(columns, name).toBeGreaterThanOrEqual(known ?? 0)
-      else expect(columns, name).toBe(known)
+      expect(columns, name).toBe(known)
     }
   })
 

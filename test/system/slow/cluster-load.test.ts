@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { QueueKeys, registryKey } from '#dist/src/backends/redis/key.js'
 import { retryUntil } from '../../support/event.ts'
-import { QueueKeys, registryKey } from '../../support/port.ts'
 import { RedisStage } from '../../support/redis/stage.ts'
 import { RedisCluster, slotOf } from '../../support/servers/redis-cluster.ts'
 import type { RedisServer } from '../../support/servers/redis-server.ts'

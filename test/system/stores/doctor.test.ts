@@ -3,12 +3,17 @@ import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { connect, defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import {
+  ALL_FORMS,
+  BLOB_COMMANDS,
+  NEEDED_COMMANDS,
+  STREAM_COMMANDS,
+} from '#dist/src/backends/redis/connection/rights.js'
 import { aclRules, CONDITIONAL, redisCommands } from '../../../scripts/redis-commands.mjs'
 import { runInProcess } from '../../support/cli.ts'
 import { ServerClock } from '../../support/clock/server-clock.ts'
 import { retryUntil } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { ALL_FORMS, BLOB_COMMANDS, NEEDED_COMMANDS, STREAM_COMMANDS } from '../../support/port.ts'
 import { announce, heartbeatOf, put } from '../../support/protocol.ts'
 import { openBackend } from '../../support/redis/support.ts'
 import { freePort } from '../../support/servers/free-port.ts'

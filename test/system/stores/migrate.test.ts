@@ -5,14 +5,12 @@ import { join } from 'node:path'
 import Database from 'better-sqlite3'
 import { connect, migrate } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
+import * as postgres from '#dist/src/backends/postgres/migrate.js'
+import { titleOf } from '#dist/src/backends/sql/migration.js'
+import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
 import { runInProcess } from '../../support/cli.ts'
 import { codeOf } from '../../support/event.ts'
-import {
-  MemoryBackend,
-  postgresMigrations as postgres,
-  sqliteMigrations as sqlite,
-  titleOf,
-} from '../../support/port.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-migrate-'))

@@ -5,9 +5,9 @@
 import { join } from 'node:path'
 import { connect, defineJob, type Holdfast, handle, handleEntity, inThread, retry } from 'holdfast'
 import { afterAll, assert, beforeAll, describe, expect, test } from 'vitest'
+import { HandlerContext } from '#dist/src/actors/attempt/handler-context.js'
 import { eventually } from '../../support/event.ts'
 import run, { counter, FEATURES, retainedBytes, transaction } from '../../support/handlers/context-features.mjs'
-import { HandlerContext } from '../../support/port.ts'
 import { ServerFolder } from '../../support/servers/server-process.ts'
 import { silent } from '../../support/silent.ts'
 

@@ -4,9 +4,9 @@ import { type DashboardOptions, defineJob, defineLimit, type Holdfast, handle, S
 import { describe, expect, it } from 'vitest'
 import type { Overview, Queues } from '#dist/src/admin/api.js'
 import type { Jobs } from '#dist/src/admin/job-api.js'
+import { HIDDEN } from '#dist/src/admin/jobs/job-view.js'
 import { expectEventually } from '../../../support/expect-eventually.ts'
 import { HOUR } from '../../../support/keys.ts'
-import { HIDDEN } from '../../../support/port.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
 
 const api = defineLimit('api', [{ limit: 10, per: '1h' }])

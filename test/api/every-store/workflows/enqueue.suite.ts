@@ -2,8 +2,8 @@
 import { defineJob, type HookInput, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
+import { VALUE_DEPTH_MAX } from '#dist/src/core/values/inspection.js'
 import { charge, decline, NO_RETENTION, refund, runHooks } from '../../../support/hooks.ts'
-import { VALUE_DEPTH_MAX } from '../../../support/port.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
 
 // Guarantees: H1.

@@ -1,7 +1,7 @@
 /** Tests that a job receives signals while it is running a step. */
 import { defineJob, type Holdfast, handle } from 'holdfast'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { systemTimers } from '../../../support/port.ts'
+import { systemTimers } from '#dist/src/core/clock.js'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
 
 const POLL_MS = 1_000

@@ -2,11 +2,12 @@
 
 import type { Holdfast } from 'holdfast'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import type { MessageType, Reply, Request, StoredJob } from '#dist/src/backends/protocol/index.js'
+import { openClient } from '#dist/src/client/client.js'
 import type { JobState } from '#dist/src/core/job.js'
 import type { InlineHandler } from '#dist/src/definitions/handler.js'
 import { over } from '../../../support/faulty-backend.ts'
-import { MemoryBackend, openClient } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import { type VirtualProcess, World } from '../../../support/simulation/virtual-time.ts'

@@ -3,10 +3,11 @@
  */
 import { type ConnectOptions, defineJob, handle, type JobHandle, type WorkerOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { CLAIM_PAUSE_MS } from '#dist/src/actors/dispatch/quarantine.js'
 import type { Reply, Request } from '#dist/src/backends/protocol/index.js'
+import { connectWith } from '#dist/src/client/client.js'
 import { type Gate, gate } from '../../../support/event.ts'
 import { over } from '../../../support/faulty-backend.ts'
-import { CLAIM_PAUSE_MS, connectWith } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { SeededRandom } from '../../../support/simulation/random.ts'
 import { virtualClient } from '../../../support/virtual-client.ts'

@@ -1,8 +1,11 @@
 /** Helpers for tests of the archive. They archive finished jobs on demand, whatever their size. */
 import type * as holdfast from 'holdfast'
+import { archiveJobs } from '#dist/src/backends/redis/archive/move.js'
+import { FINISHED_SETS } from '#dist/src/backends/redis/archive/queue-archiver.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
+import { listOf, textOf } from '#dist/src/backends/redis/reply.js'
+import { groupByQueue } from '#dist/src/backends/redis/session.js'
 import type { RedisStore } from '#dist/src/backends/redis/store.js'
-import { archiveJobs, FINISHED_SETS, groupByQueue, listOf, textOf } from '../../port.ts'
 import type { RedisServer } from '../../servers/redis-server.ts'
 import { Dumper } from '../dump.ts'
 import { recount } from '../recount/recount.ts'

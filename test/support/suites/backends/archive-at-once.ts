@@ -5,7 +5,7 @@
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import type { RedisBackendOptions } from '#dist/src/backends/redis/backend.js'
-import { RedisBackend } from '../../port.ts'
+import { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { archiveAll, archiveIds } from '../../redis/archive/support.ts'
 
 const BY_ID: readonly MessageType[] = [

@@ -1,6 +1,6 @@
 /** Describes the memory store to the conformance harness. */
 import { randomUUID } from 'node:crypto'
-import { MEMORY_CAPABILITIES, MemoryBackend } from '../../port.ts'
+import { MEMORY_CAPABILITIES, MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import type { StoreUnderTest } from '../harness.ts'
 
 export function memoryStore(): StoreUnderTest {

@@ -1,9 +1,10 @@
 /** Describes a private PostgreSQL server with an adjustable clock to the conformance harness. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
+import { POSTGRES_CAPABILITIES, PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { ServerClock } from '../../clock/server-clock.ts'
 import { retryUntil } from '../../event.ts'
-import { POSTGRES_CAPABILITIES, PostgresBackend, parsePostgresUrl } from '../../port.ts'
 import { makeTables, PATIENT } from '../../postgres/support.ts'
 import { closeIdleConnections, reusePoolConnections } from '../../reuse/connections.ts'
 import { PostgresServer } from '../../servers/postgres-server.ts'

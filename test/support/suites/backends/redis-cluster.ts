@@ -4,8 +4,10 @@
  */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
+import { REDIS_CAPABILITIES } from '#dist/src/backends/redis/backend.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { ServerClock } from '../../clock/server-clock.ts'
-import { parseRedisUrl, QueueKeys, REDIS_CAPABILITIES } from '../../port.ts'
 import { RedisCluster, slotOf } from '../../servers/redis-cluster.ts'
 import type { StoreUnderTest } from '../harness.ts'
 import { openRedis } from './archive-at-once.ts'

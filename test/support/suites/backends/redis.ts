@@ -1,8 +1,10 @@
 /** Describes a private Redis server with an adjustable clock to the conformance harness. */
 import { randomBytes } from 'node:crypto'
 import { afterAll, beforeAll } from 'vitest'
+import { REDIS_CAPABILITIES } from '#dist/src/backends/redis/backend.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { ServerClock } from '../../clock/server-clock.ts'
-import { parseRedisUrl, QueueKeys, REDIS_CAPABILITIES } from '../../port.ts'
 import { RedisServer } from '../../servers/redis-server.ts'
 import type { StoreUnderTest } from '../harness.ts'
 import { openRedis } from './archive-at-once.ts'

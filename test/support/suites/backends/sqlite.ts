@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import Database from 'better-sqlite3'
-import { SQLITE_CAPABILITIES, SqliteBackend } from '../../port.ts'
+import { SQLITE_CAPABILITIES, SqliteBackend } from '#dist/src/backends/sqlite/backend.js'
 import { storeOptions } from '../../store-options.ts'
 import type { StoreUnderTest } from '../harness.ts'
 

@@ -3,9 +3,10 @@
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest'
 import type { RedisServers } from '#dist/src/backends/redis/connection/servers.js'
+import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { eventually } from '../../../support/event.ts'
 import { failureOf } from '../../../support/failure-of.ts'
-import { parseRedisUrl, slotOf } from '../../../support/port.ts'
 import { INCREMENT, open } from '../../../support/redis/opening.ts'
 import { FaultProxy } from '../../../support/servers/proxy.ts'
 import type { RedisServer } from '../../../support/servers/redis-server.ts'

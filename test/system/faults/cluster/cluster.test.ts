@@ -3,9 +3,9 @@
  * they fail.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { slotOf } from '#dist/src/backends/redis/connection/slot-map.js'
 import { eventually, within } from '../../../support/event.ts'
 import { failureOf } from '../../../support/failure-of.ts'
-import { slotOf } from '../../../support/port.ts'
 import { ECHO, INCREMENT, open, scriptOf } from '../../../support/redis/opening.ts'
 import { RedisServer } from '../../../support/servers/redis-server.ts'
 import { startStopwatch } from '../../../support/stopwatch.ts'

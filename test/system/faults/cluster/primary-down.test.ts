@@ -1,9 +1,12 @@
 /** Tests one client and one worker that serve queues on three primaries, while one primary stays down. */
 import { defineJob, handle } from 'holdfast'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { openBackend } from '#dist/src/backends/open.js'
+import { registryKey } from '#dist/src/backends/redis/key.js'
+import { systemClock } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { eventually, gate, retryUntil } from '../../../support/event.ts'
 import { healthNaming } from '../../../support/health.ts'
-import { openBackend, registryKey, systemClock, systemRandom } from '../../../support/port.ts'
 import { claimOf } from '../../../support/protocol.ts'
 import { RedisStage } from '../../../support/redis/stage.ts'
 import { RedisCluster, slotOf } from '../../../support/servers/redis-cluster.ts'

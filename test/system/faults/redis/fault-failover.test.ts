@@ -4,8 +4,8 @@
  */
 import { defineJob, type Holdfast, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
+import { loadCatalog } from '#dist/src/lua/catalog.js'
 import { codeOf, eventsOf, gate, retryUntil, within } from '../../../support/event.ts'
-import { loadCatalog } from '../../../support/port.ts'
 import { miscounts, RedisStage } from '../../../support/redis/stage.ts'
 import type { FaultProxy } from '../../../support/servers/proxy.ts'
 import type { RedisServer } from '../../../support/servers/redis-server.ts'

@@ -4,9 +4,13 @@
  * the counts of an infinitely fast one.
  */
 import type { ConnectOptions, Holdfast } from 'holdfast'
+import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
+import { openClient } from '#dist/src/client/client.js'
 import type { Timers } from '#dist/src/core/clock.js'
+import { systemTimers } from '#dist/src/core/clock.js'
+import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { commandRunner } from '../../../../bench/fleet/commands.mjs'
-import { loadRendezvous, openClient, PostgresBackend, parsePostgresUrl, systemTimers } from '../../../support/port.ts'
 import '../../../../bench/holdfast.mjs'
 import { ServerClock } from '../../../support/clock/server-clock.ts'
 import { PATIENT } from '../../../support/postgres/support.ts'

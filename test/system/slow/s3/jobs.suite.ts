@@ -1,10 +1,10 @@
 /** Runs jobs and `doctor` with a bucket as the blob store. */
 import { type ConnectOptions, connect, defineJob, handle, retry } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { checkBlobs } from '#dist/src/cli/doctor/blobs.js'
 import { bytesOf, isSame, keysOf } from '../../../support/blobs/contract.suite.ts'
 import { retryUntil } from '../../../support/event.ts'
 import { checkedHealth } from '../../../support/health.ts'
-import { checkBlobs } from '../../../support/port.ts'
 import { silent } from '../../../support/silent.ts'
 import { keyed } from '../../../support/suites/codec/workload.ts'
 import { clientOf, openBucket, proxy } from './bucket.ts'

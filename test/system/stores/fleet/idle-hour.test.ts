@@ -3,19 +3,17 @@ import { readFileSync } from 'node:fs'
 import { type ConnectOptions, defineJob, type Holdfast, handle, PermanentError } from 'holdfast'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
+import { JobRow } from '#dist/src/backends/memory/jobs/row.js'
+import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
+import { openClient } from '#dist/src/client/client.js'
+import { systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { ServerClock } from '../../../support/clock/server-clock.ts'
 import { retryUntil } from '../../../support/event.ts'
 import { over } from '../../../support/faulty-backend.ts'
-import {
-  JobRow,
-  MemoryBackend,
-  openClient,
-  PostgresBackend,
-  parsePostgresUrl,
-  systemRandom,
-  systemTimers,
-} from '../../../support/port.ts'
 import { PATIENT } from '../../../support/postgres/support.ts'
 import { announce, claim, heartbeatOf } from '../../../support/protocol.ts'
 import { archiveAll } from '../../../support/redis/archive/support.ts'

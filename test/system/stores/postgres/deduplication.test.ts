@@ -5,9 +5,9 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
 import type { ClaimedJob, EnqueueResult } from '#dist/src/backends/protocol/index.js'
+import { awaitSteps } from '#dist/src/backends/transactional.js'
 import type { JobDefinition } from '#dist/src/core/job.js'
 import { eventually, within } from '../../../support/event.ts'
-import { awaitSteps } from '../../../support/port.ts'
 import { openBackend } from '../../../support/postgres/support.ts'
 import {
   claim,

@@ -1,7 +1,7 @@
 /** Tests Redis services that limit their requests, or whose Lua lacks a function. */
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it, vi } from 'vitest'
-import { Connection } from '../../../support/port.ts'
+import { Connection } from '#dist/src/backends/redis/connection/connection.js'
 import { open, scriptOf } from '../../../support/redis/opening.ts'
 import { miscounts, RedisStage } from '../../../support/redis/stage.ts'
 

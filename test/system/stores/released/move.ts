@@ -1,6 +1,6 @@
 /** Moves a released store with `holdfast move`, so that the checks of its scenes run on the target. */
 import { join } from 'node:path'
-import { moveStore } from '../../../support/port.ts'
+import { moveStore } from '#dist/src/cli/move/move.js'
 import { miscounts as postgresMiscounts } from '../../../support/postgres/dump.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { RedisCluster } from '../../../support/servers/redis-cluster.ts'

@@ -4,9 +4,10 @@ import { copyFileSync } from 'node:fs'
 import Database from 'better-sqlite3'
 import { connect, migrate } from 'holdfast'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import * as postgres from '#dist/src/backends/postgres/migrate.js'
+import { lastVersion } from '#dist/src/backends/sql/migration.js'
+import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
 import { RELEASES } from '../../../released/releases.mjs'
-import { IS_LATER_BUILD } from '../../../support/known-schema.ts'
-import { lastVersion, postgresMigrations as postgres, sqliteMigrations as sqlite } from '../../../support/port.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { freshPath } from '../../../support/sqlite/support.ts'
 import { pathOf, postgresSchemaOf } from './store.ts'
@@ -30,8 +31,6 @@ test.each([
   { name: 'SQLite', dialect: sqlite, version: 29, digest: '9576ce749426' },
 ])('the routines of $name change only together with a migration', ({ dialect, version, digest }) => {
   const { migrations, routines } = dialect.readSchemaFiles()
-  // A later release that has added a migration may have any routines.
-  if (IS_LATER_BUILD && lastVersion(migrations) > version) return
   expect(lastVersion(migrations)).toBe(version)
   expect(createHash('sha256').update(normalized(routines)).digest('hex').slice(0, 12)).toBe(digest)
 })

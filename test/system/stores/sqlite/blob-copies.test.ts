@@ -1,8 +1,11 @@
 /** Tests that two copies of a database that share a blob folder do not delete each other's blobs. */
 import { cpSync, mkdirSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
+import { openBackend } from '#dist/src/backends/open.js'
+import { openClient } from '#dist/src/client/client.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { over } from '../../../support/faulty-backend.ts'
-import { openBackend, openClient, systemClock, systemRandom, systemTimers } from '../../../support/port.ts'
 import { BlobFolder, GRACE_MS, large } from '../../../support/suites/blobs/blob-folder.ts'
 import { echo } from '../../../support/suites/codec/workload.ts'
 import { captureWarnings } from '../../../support/warnings.ts'

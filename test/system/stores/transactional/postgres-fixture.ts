@@ -1,15 +1,12 @@
 /** Creates a database with the store's tables and an `orders` table, on a server that one test file shares. */
 import { randomBytes } from 'node:crypto'
 import { Client } from 'pg'
+import { PostgresBackend } from '#dist/src/backends/postgres/backend.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import type { Holdfast } from '#dist/src/client/client.js'
-import {
-  connectWith,
-  PostgresBackend,
-  parsePostgresUrl,
-  systemClock,
-  systemRandom,
-  systemTimers,
-} from '../../../support/port.ts'
+import { connectWith } from '#dist/src/client/client.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import type { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { silent } from '../../../support/silent.ts'
 import type { Fixture } from './library.suite.ts'

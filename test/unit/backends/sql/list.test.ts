@@ -1,7 +1,7 @@
 /** Tests the ranges in which a list reads the archive. PostgreSQL reads every queue's jobs within them. */
 import { expect, test } from 'vitest'
 import { list } from '#dist/src/backends/sql/jobs/list.js'
-import { systemClock } from '../../../support/port.ts'
+import { systemClock } from '#dist/src/core/clock.js'
 import { job, openStore } from '../../../support/sqlite/support.ts'
 
 const NEWEST = 1_000_000

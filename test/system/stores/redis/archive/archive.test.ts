@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto'
 import * as holdfast from 'holdfast'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { auditBucket, listBuckets } from '#dist/src/backends/redis/archive/buckets.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
 import { checkedHealth } from '../../../../support/health.ts'
-import { auditBucket, listBuckets } from '../../../../support/port.ts'
 import {
   archiveAll,
   archiveKeys,

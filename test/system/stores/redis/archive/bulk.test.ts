@@ -4,8 +4,8 @@
  */
 import { connect, defineEntity, defineJob, type Holdfast, handle, handleEntity, PermanentError, retry } from 'holdfast'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { archiveJobs } from '#dist/src/backends/redis/archive/move.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
-import { archiveJobs } from '../../../../support/port.ts'
 import { archiveAll, miscounts, readEverything, storeOf } from '../../../../support/redis/archive/support.ts'
 import { Dumper } from '../../../../support/redis/dump.ts'
 import { job, openBackend } from '../../../../support/redis/support.ts'

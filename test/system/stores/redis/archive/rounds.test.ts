@@ -1,8 +1,10 @@
 /** Tests that the checks which an idle round spreads out still reach the whole history. */
 import { connect, defineJob, handle } from 'holdfast'
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
+import { RedisBackend } from '#dist/src/backends/redis/backend.js'
+import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { systemRandom } from '#dist/src/core/random.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
-import { parseRedisUrl, RedisBackend, systemRandom } from '../../../../support/port.ts'
 import { archiveIds, miscounts } from '../../../../support/redis/archive/support.ts'
 import { RedisServer } from '../../../../support/servers/redis-server.ts'
 import { silent } from '../../../../support/silent.ts'

@@ -1,11 +1,12 @@
 /** Tests what a timeout does to its own connection, and to the idle connections of the pool. */
 import { Pool, type PoolConfig } from 'pg'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { openPostgresRenewer, placeOf } from '#dist/src/backends/postgres/jobs/lease/renewer.js'
 import { eventually, gate } from '../../../../support/event.ts'
 import { failureOf } from '../../../../support/failure-of.ts'
-import { locationOfPool, parsePostgresUrl } from '../../../../support/port.ts'
 import { open, optionsOf, statement } from '../../../../support/postgres/opening.ts'
 import { type Relay, startRelay } from '../../../../support/postgres/relay.ts'
 import { PostgresServer } from '../../../../support/servers/postgres-server.ts'

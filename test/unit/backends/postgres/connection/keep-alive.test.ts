@@ -1,12 +1,12 @@
 /** Tests which sessions get the server's keep-alives, and the values for a step. */
 import { Client, Pool } from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { wiringOf } from '#dist/src/backends/postgres/connection/connect.js'
 import type { PostgresDatabase } from '#dist/src/backends/postgres/connection/database.js'
 import { stepKeepAlive } from '#dist/src/backends/postgres/connection/keep-alive.js'
 import { Listener } from '#dist/src/backends/postgres/notify/listener.js'
 import { eventually } from '../../../../support/event.ts'
-import { locationOfPool } from '../../../../support/port.ts'
 import { KEEP_ALIVE } from '../../../../support/postgres/keep-alive.ts'
 import { open, optionsOf, statement } from '../../../../support/postgres/opening.ts'
 import { PostgresServer } from '../../../../support/servers/postgres-server.ts'

@@ -1,9 +1,9 @@
 /** Tests that Holdfast's requests leave a place in an application's pool that has no connect timeout. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { eventually, within } from '../../../../support/event.ts'
 import { failureOf } from '../../../../support/failure-of.ts'
-import { locationOfPool } from '../../../../support/port.ts'
 import { open, statement } from '../../../../support/postgres/opening.ts'
 import { PostgresServer } from '../../../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../../../support/servers/proxy.ts'

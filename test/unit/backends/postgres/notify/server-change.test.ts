@@ -1,10 +1,11 @@
 /** Tests that LISTEN leaves a replaced primary that stays up as a read-only server. */
 import { Pool } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
+import { locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import type { PostgresLocation } from '#dist/src/backends/postgres/connection/location.js'
+import { parsePostgresUrl } from '#dist/src/backends/postgres/connection/url.js'
 import { openWake } from '#dist/src/backends/postgres/notify/open-wake.js'
 import { eventually, retryUntil } from '../../../../support/event.ts'
-import { locationOfPool, parsePostgresUrl } from '../../../../support/port.ts'
 import { open, optionsOf, statement, type Warning } from '../../../../support/postgres/opening.ts'
 import { PostgresServer } from '../../../../support/servers/postgres-server.ts'
 import { FaultProxy } from '../../../../support/servers/proxy.ts'
