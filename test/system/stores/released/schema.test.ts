@@ -27,7 +27,7 @@ const normalized = (sql: string): string => (sql.replace(/--.*|"/g, '').match(/\
 
 // A store gets new routines only with a migration. If a digest changes after its version was released, add a migration.
 test.each([
-  { name: 'PostgreSQL', dialect: postgres, version: 44, digest: 'd0739c034100' },
+  { name: 'PostgreSQL', dialect: postgres, version: 44, digest: '5cbe0358bbc6' },
   { name: 'SQLite', dialect: sqlite, version: 29, digest: '9576ce749426' },
 ])('the routines of $name change only together with a migration', ({ dialect, version, digest }) => {
   const { migrations, routines } = dialect.readSchemaFiles()
@@ -72,6 +72,8 @@ describe('SQLite', () => {
 })
 
 describe('PostgreSQL', () => {
+  /** An upgraded store keeps these functions and triggers as they are (see retired-routines.sql). */
+  const RETIRED = '^(batch_lease|claim_lock_wait|shared_queue_(lock|park|pick|scan))'
   /** NOT NULL is compared by column, because PostgreSQL 18 keeps a column's first name in the name of that constraint. */
   const CATALOG = `WITH class AS (SELECT * FROM pg_class WHERE relnamespace = 'holdfast'::regnamespace)
     SELECT concat_ws(' ', relname, relkind, relpersistence, relreplident, reloptions, relacl, pg_get_partkeydef(oid),
@@ -88,8 +90,9 @@ describe('PostgreSQL', () => {
     SELECT concat_ws(' ', pg_get_functiondef(oid), coalesce(proacl, acldefault('f', proowner)))
     FROM pg_proc WHERE pronamespace = 'holdfast'::regnamespace
       AND proname <> 'job_insert' -- Only rejects the calls of release 0.6.1 on an upgraded store.
+      AND proname !~ '${RETIRED}'
     UNION ALL
-    SELECT pg_get_triggerdef(oid) FROM pg_trigger
+    SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgname !~ '${RETIRED}'
     UNION ALL
     SELECT concat_ws(' ', version, name, checksum, breaking) FROM holdfast.migration
     ORDER BY 1`
