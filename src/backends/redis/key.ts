@@ -40,8 +40,6 @@ export const shortenedHistoryKey = (namespace: string): string => `${PREFIX}{${n
 export const recheckPositionKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.recheck_position}`
 export const walkPositionKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.walk_position}`
 export const refusedBytesKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.refused_bytes}`
-/** Not a valid queue name. It sorts after all queues, so that a scan in progress still reaches it (see archive.ts). */
-export const SCAN_FENCE_QUEUE = '~archive'
 export const keyspaceKey = (namespace: string): string => `${PREFIX}{${namespace}}:${Key.keyspace}`
 export const provisionalKeyspaceKey = (namespace: string): string =>
   `${PREFIX}{${namespace}}:${Key.provisional_keyspace}`

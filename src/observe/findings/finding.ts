@@ -9,7 +9,7 @@ const FREE_SPACE =
 export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   store_full: FREE_SPACE,
   store_nearly_full: FREE_SPACE,
-  archive_off: 'Once every process runs Holdfast 0.9.0 or later, run holdfast archive on.',
+  archive_off: 'Run holdfast archive on.',
   archive_restoring: 'If the command was interrupted, run holdfast archive off again, or holdfast archive on.',
   history_shortened: 'Add memory, or set a retention that fits (keepCompleted).',
   writes_refused: 'Fix the cause on the server. Holdfast continues without a restart.',

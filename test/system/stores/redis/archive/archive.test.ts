@@ -102,6 +102,19 @@ describe('maintenance', () => {
     expect(await archiveKeys(server)).toEqual([])
   })
 
+  test.each(['the running', 'a later'])('of %s client archives after the server has lost its data', async (client) => {
+    const running = await open()
+    await running.finish('echo', 1)
+    await server.command('FLUSHALL')
+    const id = await running.finish('echo', randomBytes(1_000))
+    const { hf, backend, fill } = client === 'a later' ? await open() : running
+    expect((await backend.archive.status()).state).toBe('on')
+    await fill(450, 25_000)
+    await hf.maintain()
+    expect(await isArchived(id)).toBe(true)
+    expect(await server.command('GET', 'hf:{default}:keyspace')).toBe('1.1')
+  })
+
   test('deletes the values of a job that was deleted without the trash', async () => {
     const { hf, backend, finish } = await open()
     const [id] = [await finish('echo', 1), await finish('echo', 2)]
@@ -143,6 +156,31 @@ describe('maintenance', () => {
     expect(await hf.get(id)).toMatchObject({ input: 1, output: 1 })
     expect(await backend.archive.turnOff()).toBe(1)
   })
+})
+
+test('reads, restores and deletes the jobs of a namespace with a stored fence and marks', async () => {
+  const { hf, backend, finish } = await open()
+  const [kept, removed] = [await finish('every-value', 'kept'), await finish('every-value', 'removed')]
+  const values = await readEverything(hf, kept)
+  const [logs, steps] = ['hf:{default:default}:logs', 'hf:{default:default}:steps']
+  const fieldsOf = async (key: string) => (await server.command('HKEYS', key)) as string[]
+  const marked = [
+    ...(await fieldsOf(logs)).map((field) => [logs, field]),
+    ...(await fieldsOf(steps)).filter((field) => field.startsWith('r1 ')).map((field) => [steps, field]),
+  ]
+  expect(marked).toHaveLength(4)
+  await archiveAll(backend)
+  for (const [key, field] of marked) await server.command('HSET', key, field, '\n@\n')
+  await server.command('SET', 'hf:{default:~archive}:logs', 'The archive is on.')
+  await server.command('ZADD', 'hf:{default}:effect_queues', 1, '~archive')
+
+  expect(await readEverything(hf, kept)).toEqual(values)
+  expect(await storeOf(backend).registry.readEffectQueues()).toEqual([])
+  await hf.remove(removed)
+  expect(await backend.archive.turnOff()).toBe(1)
+  await hf.maintain()
+  expect(await readEverything(hf, kept)).toEqual(values)
+  expect(await miscounts(server)).toEqual([])
 })
 
 describe('a race', () => {

@@ -44,25 +44,24 @@ const open = (servers: RedisServers): Promise<void> => openKeyspace(servers, NAM
 describe('the first start', () => {
   test('writes only the version, with the archive on', async () => {
     await open(first())
-    expect(await server.command('KEYS', '*')).toEqual([PROVISIONAL])
-    expect(await server.command('GET', PROVISIONAL)).toBe('1.1')
+    expect(await server.command('KEYS', '*')).toEqual([KEY])
+    expect(await server.command('GET', KEY)).toBe('1.1')
   })
 
   test('writes the version once when 20 clients start concurrently', async () => {
     await Promise.all(pool.map((servers) => open(servers)))
-    expect(await server.command('KEYS', '*')).toEqual([PROVISIONAL])
-    expect(await server.command('GET', PROVISIONAL)).toBe('1.1')
+    expect(await server.command('KEYS', '*')).toEqual([KEY])
+    expect(await server.command('GET', KEY)).toBe('1.1')
   })
 
-  test('leaves the archive off if the namespace has queues, but has lost its version', async () => {
+  test('turns the archive on if the namespace has queues, but has lost its version', async () => {
     await server.command('ZADD', `hf:{${NAMESPACE}}:lanes`, 1, 'mail')
     await open(first())
-    expect(await server.command('GET', KEY)).toBe('1')
+    expect(await server.command('GET', KEY)).toBe('1.1')
   })
 
-  test('keeps a provisional version once the namespace has queues', async () => {
-    await open(first())
-    await server.command('ZADD', `hf:{${NAMESPACE}}:lanes`, 1, 'mail')
+  test('writes nothing if the namespace has a provisional version', async () => {
+    await server.command('SET', PROVISIONAL, '1.1')
     await open(first())
     expect(await server.command('GET', KEY)).toBeNull()
   })
