@@ -90,7 +90,7 @@ export const Key = {
 
   // The namespace: `hf:{NAMESPACE}:`.
   keyspace: 'keyspace', // string: the layout version, and whether the archive is on
-  provisional_keyspace: 'keyspace:provisional', // string: applies while `keyspace` is absent
+  provisional_keyspace: 'keyspace:provisional', // string: can be stored in place of `keyspace`. Never written
   shortened_history: 'shortened_history', // string: `<time> <age of the newest job>` of the last early deletion
   recheck_position: 'recheck_position', // string: `<queue> <set> <score>`, where the archive's pass continues
   walk_position: 'walk_position', // string: `<queue> <set> <score>`, the last page of the archive's unfinished walk
@@ -111,7 +111,7 @@ export const Key = {
   task_lock_expiry: 'task_lock_expiry', // sorted set: the fields of `task_locks`, by expiry
   named_limit: 'named_limit', // string: `named_limit:NAME:KEY` has a `LimitState` as JSON
   named_limits: 'named_limits', // sorted set: `NAME:KEY` of each `named_limit`, by expiry
-  limit_index: 'named_limit::index', // sorted set: like `named_limits`, which release 0.9.0 gives an expiry
+  limit_index: 'named_limit::index', // sorted set: like `named_limits`. A stored record can be in only one of the two
   limit_waiters: 'named_limit::waiters', // sorted set: `named_limit::waiters:NAME:KEY` has a waiting list
   clock_mark: 'clock', // string: `<mark> <peak>` (see backends/protocol/clock-messages.ts)
   series: 'series', // hash: `series:LENGTH:START` maps `<queue>\n<type>` to the counts of one time bucket
@@ -165,7 +165,7 @@ export const Meta = {
   THROTTLED_RATE: 'held_R',
   THROTTLED_KEY: 'held_K',
   THROTTLED_ENQUEUE: 'held_E',
-  INDEX_MARK: 'parked_after', // `KeyOrder.INDEXED`, or a cursor of an earlier release (see key_index.lua)
+  INDEX_MARK: 'parked_after', // `KeyOrder.INDEXED`, or a cursor if jobs are not indexed (see key_index.lua)
   FAIR_SINCE: 'fair', // in a fair queue, the last sequence number before it became fair
   KEY_RATE: 'key_rate', // `<limit> <period ms> <burst>` for each concurrency key
   EXPECTED_WAIT: 'expected_wait', // milliseconds. Only findings read it
@@ -187,7 +187,6 @@ export const StreamMeta = {
   LATEST_JOIN: 'joins', // the join number of the newest consumer group
   PUBLISH_MINUTE: 'minute', // the minute of the last publish
   AWAITED_UNTIL: 'waited', // until when a consumer waits for events
-  PARTITION_AWAITED_UNTIL: 'waited_here', // equals `waited` if all consumers listen on the partition's channel
   COPY_TOKEN: 'copy_token', // identifies the calls that are building `events_copy`
   COPIED_OFFSET: 'copied', // the last offset in `events_copy`
   RELAYED_PREFIX: 'from ', // followed by a queue: the last position relayed from its `feed`

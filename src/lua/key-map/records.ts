@@ -307,17 +307,14 @@ export const ArchivePointer = {
   is_absent: matches(`^${UP_TO_DURATION}|`), // false for an unfinished job
 }
 
-/**
- * The `Definition` of an archived job has no payload, and `@` after its options. Releases without the archive cannot
- * parse that, so they fail instead of returning a job without its values.
- */
+/** The `Definition` of an archived job has no payload, and `@` after its options. */
 export const ArchivedDefinition = {
   END: '@\n',
   of: (head: string): string => `(string.sub(${head}, 1, -2) .. '@\\n')`,
   head: (text: string): string => `(string.sub(${text}, 1, -3) .. '\\n')`,
 }
 
-/** Releases without the archive read logs and checkpoints without the definition. They cannot parse this as either. */
+/** An archived job can have this text in place of its log and its first checkpoint. It is not a value. */
 export const MovedMark = { TEXT: '\n@\n' } as const
 
 /** The last two are also the `StepField` of such values. */
@@ -346,7 +343,7 @@ export const Pause = { since: capture('^(%d+) '), end_time: capture(',(%d+)%]$')
 /**
  * `<max in flight> <rate limit> <period ms> <burst> <max per key>`, with an empty field for each limit that is not set.
  * KEYED_SUFFIX follows in keyed mode: while the queue is fair or its keys have rate limits, overrides or pauses, and
- * then until no job is parked. Releases without those features reject the suffix, so they cannot start a forbidden job.
+ * then until no job is parked.
  */
 export const Limits = {
   NONE: '    ',
@@ -409,7 +406,7 @@ export const KeyOrder = {
   FIRST_TURN: '0',
   BLOCKED: 1e15,
   BELOW_BLOCKED: '(1000000000000000',
-  INDEXED: 'indexed', // sorts after every digest, so earlier releases accept it as a cursor
+  INDEXED: 'indexed', // sorts after every digest
   head_order: slice(1, 37),
   head_key: slice(38),
 }
@@ -614,7 +611,7 @@ export const StreamRecord = {
 
 /**
  * `<join number> <acknowledged offset> <lease epoch> <leased until> <holder>`. The group's crash record is a separate
- * field, `<join number> <JSON>`, so that release 0.2.0 neither reads nor overwrites it.
+ * field, `<join number> <JSON>`.
  */
 export const GroupPosition = {
   CRASHES_SUFFIX: '\ncrashes',

@@ -14,7 +14,6 @@
 --! returns: an empty list if the caller must first check that the stream exists, or else
 --!   first_offset  the offset of the first event
 --!   is_awaited    1 if a consumer is waiting for events
---!   is_direct     1 if all such consumers listen on the partition's own channel (see stream_wait.lua)
 
 local clock = require('lib/clock')
 local permissions = require('lib/permissions')
@@ -47,16 +46,14 @@ local function remember_nonce(hash, first_offset, is_new_minute)
   if is_new_minute then redis.call('PEXPIRE', hash, NONCE_TTL_MS) end
 end
 
-local stored_offset, stored_minute, awaited_until, partition_awaited_until = unpack(redis.call(
-  'HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.PUBLISH_MINUTE, StreamMeta.AWAITED_UNTIL,
-  StreamMeta.PARTITION_AWAITED_UNTIL
-))
+local stored_offset, stored_minute, awaited_until =
+  unpack(redis.call('HMGET', Key.meta, StreamMeta.LAST_OFFSET, StreamMeta.PUBLISH_MINUTE, StreamMeta.AWAITED_UNTIL))
 -- A partition that has no last offset is either new or deleted. Writing to it must not revive a deleted stream.
 if not stored_offset and is_record_fresh ~= Flag.ON then return {} end
 if resend == Flag.ON then
   local original_offset = redis.call('HGET', Key.nonces_even, nonce) or redis.call('HGET', Key.nonces_odd, nonce)
   -- @guard redis-publish-deduplicates-resend
-  if original_offset then return { original_offset, 0, 0 } end
+  if original_offset then return { original_offset, 0 } end
 end
 
 local minute = math.floor(clock.now / (60 * 1000))
@@ -72,4 +69,4 @@ if not is_new_minute then AssertType.hash(nonce_hash) end
 local last_offset = append_events(first_offset - 1)
 redis.call('HSET', Key.meta, StreamMeta.LAST_OFFSET, last_offset, StreamMeta.PUBLISH_MINUTE, minute)
 remember_nonce(nonce_hash, first_offset, is_new_minute)
-return { first_offset, has_waiting_consumer and 1 or 0, awaited_until == partition_awaited_until and 1 or 0 }
+return { first_offset, has_waiting_consumer and 1 or 0 }

@@ -1,6 +1,4 @@
--- Records that a consumer waits for events on this partition's own channel, so that a publisher need not notify the
--- whole namespace. Consumers before 0.9.0 lack that channel. They set only `AWAITED_UNTIL` (see queue_wait.lua), and to
--- a later time, so the two fields differ for as long as such a consumer runs.
+-- Records that a consumer waits for events of this partition. Publishers send notifications only during that time.
 --
 --! keys: meta
 --! args:
@@ -10,8 +8,8 @@
 local clock = require('lib/clock')
 
 local wait_end = clock.now + wait_ms
+-- The comparison fails in a closed partition, whose marker must stay (see move_slot.lua).
 if tonumber(redis.call('HGET', Key.meta, StreamMeta.AWAITED_UNTIL) or 0) < wait_end then
-  local end_text = Format.integer(wait_end)
-  redis.call('HSET', Key.meta, StreamMeta.AWAITED_UNTIL, end_text, StreamMeta.PARTITION_AWAITED_UNTIL, end_text)
+  redis.call('HSET', Key.meta, StreamMeta.AWAITED_UNTIL, Format.integer(wait_end))
 end
 return 1

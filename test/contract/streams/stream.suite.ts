@@ -207,9 +207,7 @@ export function streamSuite({ capabilities, harness }: SuiteContext): void {
     const other = await harness().raw()
     await make(raw)
     let hints = 0
-    const stop = raw.onJobsFinished(streamHint(STREAM), () => {
-      hints += 1
-    })
+    const stop = raw.onJobsFinished(streamHint(STREAM), () => hints++, 0)
     // The first notification may come from starting the subscription.
     for (const wanted of upTo(3))
       await eventually(async (see) => {

@@ -20,8 +20,6 @@ import { partitionQueueName } from '../streams/stream-partition.ts'
 
 const MARKER_REFRESH_MS = 10_000
 const MARKER_TTL_MS = 30_000
-/** Less than the remaining time of any marker that is still being refreshed with `MARKER_TTL_MS`. See stream_wait.lua. */
-const PARTITION_MARKER_TTL_MS = 17_000
 /** The minimum interval between two hints from this process about one queue. */
 const PUBLISH_INTERVAL_MS = 20
 /** Every denied command is an entry in the server's ACL log, so a denied PUBLISH is retried only after this delay. */
@@ -46,7 +44,7 @@ export class FinishNotifications {
   private readonly listeners = new FinishListeners()
   /** Keyed by `partitionQueueName`. */
   private readonly partitionListeners = new FinishListeners()
-  /** The same listeners by `streamHint`, because the feed and publishers before 0.9.0 name no partition. */
+  /** The same listeners by `streamHint`, because a hint on the namespace's channel names no partition. */
   private readonly streamListeners = new FinishListeners()
   private readonly jobHintPublisher: JobHintPublisher
   private readonly unpublishedQueues = new Set<string>()
@@ -60,7 +58,7 @@ export class FinishNotifications {
     this.jobHintPublisher = new JobHintPublisher(options.session, options.clock, options.random)
   }
 
-  /** Returns a function that removes the listener. */
+  /** Returns a function that removes the listener. A listener of a stream must name its partition. */
   add(queue: string, listener: () => void, partition?: number): () => void {
     this.scheduleRefresh()
     if (partition !== undefined) return this.addForPartition(queue, partition, listener)
@@ -131,32 +129,23 @@ export class FinishNotifications {
     timers.set(() => this.publish(), PUBLISH_INTERVAL_MS, true)
   }
 
-  private setMarker(queue: string, isRefresh = false): void {
-    if (isJobHint(queue)) return
-    if (queue.startsWith(STREAM_PREFIX)) this.setStreamMarkers(streamOf(queue), isRefresh).catch(() => {})
-    else this.setQueueMarker(queue)
+  private setMarker(queue: string): void {
+    if (!isJobHint(queue)) this.runMarkerScript(this.options.session.scripts.queue_wait, queue)
   }
 
   /** A refresh rereads the stream's record, so that it does not recreate the keys of a deleted stream. */
-  private async setStreamMarkers(stream: string, isRefresh: boolean): Promise<void> {
-    for (const partitionQueue of await this.options.partitionQueuesOf(stream, isRefresh))
-      this.setQueueMarker(partitionQueue)
-  }
-
   private async setPartitionMarkers(hint: string, names: readonly string[], isRefresh: boolean): Promise<void> {
     const { session, partitionQueuesOf } = this.options
     for (const name of await partitionQueuesOf(streamOf(hint), isRefresh))
-      if (names.includes(name)) this.runMarkerScript(session.scripts.stream_wait, name, PARTITION_MARKER_TTL_MS)
-  }
-
-  private setQueueMarker(queue: string): void {
-    this.runMarkerScript(this.options.session.scripts.queue_wait, queue, MARKER_TTL_MS)
+      if (names.includes(name)) this.runMarkerScript(session.scripts.stream_wait, name)
   }
 
   /** The script is flagged as not writing, so that it does not wait for replicas. */
-  private runMarkerScript(script: LuaScript, queue: string, ttlMs: number): void {
+  private runMarkerScript(script: LuaScript, queue: string): void {
     const { session } = this.options
-    session.servers.run({ ...script, isWriting: false }, session.keys(queue).of(script), [ttlMs]).catch(() => {})
+    session.servers
+      .run({ ...script, isWriting: false }, session.keys(queue).of(script), [MARKER_TTL_MS])
+      .catch(() => {})
   }
 
   private scheduleRefresh(): void {
@@ -166,7 +155,7 @@ export class FinishNotifications {
       () => {
         this.isRefreshScheduled = false
         if (!this.listeners.isAwaited && !this.streamListeners.isAwaited) return
-        for (const queue of this.listeners.awaited) this.setMarker(queue, true)
+        for (const queue of this.listeners.awaited) this.setMarker(queue)
         for (const hint of this.streamListeners.awaited)
           this.setPartitionMarkers(hint, this.partitionListeners.awaited, true).catch(() => {})
         this.scheduleRefresh()

@@ -1,6 +1,6 @@
 /**
  * Wakes the owners of topic partitions. An idle owner blocks on one wake list for each of its partitions. A token that
- * is not popped at once shows that the owner is busy, gone or of a release before 0.9.0, so other workers are woken.
+ * is not popped at once shows that the owner is busy or gone, so other workers are woken.
  */
 import { partitionWakeKey } from '../key.ts'
 import { numberOf } from '../reply.ts'

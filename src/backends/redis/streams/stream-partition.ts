@@ -110,7 +110,7 @@ export function positionOf(
     epoch: Number(epoch),
     holder: isLeased ? holder : null,
     leaseRemainingMs: isLeased ? leaseRemainingMs : null,
-    // Version 0.2.0 leaves the record behind when it drops a group, so the record names the join that it belongs to.
+    // A record can remain from a group that was dropped, so it names the join that it belongs to.
     ...(crashRecord?.startsWith(`${storedJoin} `) === true && {
       crashRecord: crashRecord.slice(`${storedJoin} `.length),
     }),

@@ -2,7 +2,7 @@
  * Handles the stream messages on Redis. Each partition may be on a different node, so each gets its own script call.
  */
 import { HoldfastError } from '../../../core/errors.ts'
-import { FEED, type NewEvent, type Reply, type Request, type Stream, streamHint } from '../../protocol/index.ts'
+import { FEED, type NewEvent, type Reply, type Request, type Stream } from '../../protocol/index.ts'
 import { awaitAll } from '../../shared/partial-outcome.ts'
 import { feedPruning } from '../../shared/stream-pruning.ts'
 import { listOf, numberOf } from '../reply.ts'
@@ -110,9 +110,8 @@ export class Streams {
       if (record === null || partition >= record.partitions) return null
       reply = await send(true)
     }
-    const [first, hasWaitingConsumer, isDirect] = reply
-    if (numberOf(hasWaitingConsumer) === 1)
-      this.options.onPublished(numberOf(isDirect) === 1 ? partitionQueueName(stream, partition) : streamHint(stream))
+    const [first, hasWaitingConsumer] = reply
+    if (numberOf(hasWaitingConsumer) === 1) this.options.onPublished(partitionQueueName(stream, partition))
     return [partition, numberOf(first)]
   }
 

@@ -5,7 +5,7 @@ import type { Backend } from '#dist/src/backends/backend.js'
 import { streamHint } from '#dist/src/backends/protocol/index.js'
 import { eventually } from '../../../support/event.ts'
 import { openBackend as openPostgres } from '../../../support/postgres/support.ts'
-import { announce, claimOf, claimOne, complete, heartbeatOf, put } from '../../../support/protocol.ts'
+import { claimOf, claimOne, complete, heartbeatOf, put } from '../../../support/protocol.ts'
 import { openBackend as openRedis } from '../../../support/redis/support.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { RedisCluster } from '../../../support/servers/redis-cluster.ts'
@@ -78,7 +78,7 @@ describe.each(STORES)('on $name', ({ open, start }) => {
   }
 
   describe('a stream event', () => {
-    const listen = (client: Client, partition?: number) =>
+    const listen = (client: Client, partition: number) =>
       client.backend.onJobsFinished(streamHint(NAME), () => client.hints++, partition)
     const publisher = (producer: Backend, partition: number) => () => {
       const events = [{ partition, type: 'placed', key: null, payload: '1' }]
@@ -95,16 +95,6 @@ describe.each(STORES)('on $name', ({ open, start }) => {
       listen(second, 0)
       await expectHints(publisher(producer, 0), [second], [first, ...others])
       await expectHints(publisher(producer, 3), [first, others[1]], [second])
-    })
-
-    test('also wakes a consumer that names no partition, as in 0.8.0', async () => {
-      const { producer, clients } = await openFleet()
-      const [earlier, current] = clients
-      await announce(producer, [heartbeatOf('earlier')])
-      listen(earlier)
-      await expectHints(publisher(producer, 0), [earlier])
-      listen(current, 0)
-      await expectHints(publisher(producer, 0), [earlier, current])
     })
   })
 

@@ -74,9 +74,7 @@ describe('completion notifications', () => {
     for (let round = 0; round < 20; round += 1) await publish()
     expect(await calls('publish', own)).toBe(before)
     let heard = 0
-    const stop = waiting.onJobsFinished(streamHint(stream), () => {
-      heard += 1
-    })
+    const stop = waiting.onJobsFinished(streamHint(stream), () => heard++, 2)
     await eventually(() => heard > 0, 'it listens')
     await eventually(async () => {
       await publish()
