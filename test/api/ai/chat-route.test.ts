@@ -335,9 +335,9 @@ test('stores nothing for an unauthorized or invalid request', async () => {
     })
     return (await chatRoute(hf, support, { authorize: () => access as never })(request)).status
   }
-  const post = (fields = {}) => ({
+  const post = (fields = {}, changes: unknown = { remove: [], edited: [] }) => ({
     method: 'POST',
-    body: JSON.stringify({ turn: 't', message: { id: 'm', role: 'user', parts: [PHOTO], ...fields } }),
+    body: JSON.stringify({ turn: 't', message: { id: 'm', role: 'user', parts: [PHOTO], ...fields }, changes }),
   })
   for (const access of [false, undefined, [], 'no', { user: null }])
     for (const init of [{}, post(), { method: 'DELETE' }]) expect(await status(access, init)).toBe(403)
@@ -352,6 +352,7 @@ test('stores nothing for an unauthorized or invalid request', async () => {
     expect(await status(true, post(fields))).toBe(400)
   expect(await status(true, { method: 'POST', body: '{' })).toBe(400)
   expect(await status(true, post(), '')).toBe(400)
+  expect(await status(true, post({}, null))).toBe(400)
   expect(await status(true, { ...post(), headers: {} })).toBe(415)
   expect(await status(true, { method: 'PUT' })).toBe(405)
   expect(await status(true, post({ role: 'assistant' }))).toBe(204)

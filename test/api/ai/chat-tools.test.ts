@@ -3,7 +3,14 @@ import { durableContext, durableModel, durableTools } from 'holdfast/ai'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { chatApp } from '../../support/ai/chat-app.ts'
-import { approvalOf, expectTranscript, support, transcriptOf } from '../../support/ai/chat-pages.ts'
+import {
+  approvalOf,
+  expectTranscript,
+  openPage,
+  type Route,
+  support,
+  transcriptOf,
+} from '../../support/ai/chat-pages.ts'
 import { startProviderServer } from '../../support/ai/provider-server.ts'
 import { finish, type Script, SDKS, toolCall, usingTools } from '../../support/ai/sdks.ts'
 import { eventually, gate } from '../../support/event.ts'
@@ -134,6 +141,18 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     for (const each of [page, tab])
       await expectTranscript(each, 'Hi / One moment. output-available output-available All done.')
     expect(calls).toEqual(['slow', 'add'])
+  })
+
+  test('runs no page tool if its claim is answered with status 400', async () => {
+    const { route } = await start(usingTools(toolCall('add')), { add: { inputSchema } })
+    const rejectClaims: Route = async (request) =>
+      (await request.clone().text()).includes('"claim"') ? new Response('Bad request', { status: 400 }) : route(request)
+    const onToolCall = vi.fn()
+    const page = openPage(sdk, rejectClaims, { onToolCall })
+    await page.sendMessage({ text: 'Hi' })
+    await expectTranscript(page, 'Hi / One moment. input-available', 'error')
+    expect(page.error).toMatchObject({ statusCode: 400 })
+    expect(onToolCall).not.toHaveBeenCalled()
   })
 
   test('sends an approval by default if sendAutomaticallyWhen is undefined', async () => {

@@ -28,8 +28,7 @@ export async function applyDecision(
   const { messageId, toolCallId, body, user } = approval
   const prompt = decision ? withDecision(waiting, approval, decision) : waiting
   const needsAnswer = decision !== undefined && !waitsForPage(ctx.state)
-  // If release 0.9.0 has started the answer to a denial, a second job would repeat its tools. An approval must not store
-  // the marker: without it, a worker of release 1.0.0 also finishes the job in one run.
+  // A denial with checkpoints but without the marker has started its answer, and a second job would repeat its tools.
   if (decision === undefined || (!decision.approved && (await ctx.patched('holdfast-follow-up')))) {
     const call = toFinishedCall(prompt.continued.parts[prompt.position] as Part, true)
     storeResult(ctx, id, { turn: ctx.jobId, decided: { messageId, call } })

@@ -37,7 +37,7 @@ export function applyWriteJob(earlier: ChatState, write: Write): ChatState {
   const { opens, backupOf, followsUp, append: [rest] = [] } = write
   const last = lastAnswerOf(earlier)
   // The later calls of a failed answer stay deferred until a stop stores them. A question that was already waiting
-  // sends no stop, and the stop of an older route lacks them, because that route does not find the job.
+  // sends no stop.
   if (last && rest && backupOf !== undefined && backupOf === earlier.open?.turn && followsUp === undefined) {
     const backup = { turn: write.turn, backupOf, append: [{ ...last, parts: [...last.parts, ...rest.parts] }] }
     return { ...earlier, deferred: [...(earlier.deferred ?? []), backup] }
@@ -46,7 +46,7 @@ export function applyWriteJob(earlier: ChatState, write: Write): ChatState {
   if (state === earlier || opens === undefined) return state
   if (opens.from !== undefined && opens.from !== versionOf(earlier)) return state
   const opened = withFollowUps(state, [opens.followUp], opens.at)
-  // An older worker would add the later backups as a second copy of the answer. This entry makes it ignore them.
+  // Once the turn has ended, this entry keeps its later backups from adding a second copy of the answer.
   return opened.open?.turn === opens.followUp.turn ? withTurn(opened, opened.open.turn) : opened
 }
 

@@ -16,7 +16,7 @@ export interface Ask {
   readonly turn: string
   readonly at: number
   readonly message: UiMessage
-  readonly changes?: PageChanges | undefined
+  readonly changes?: PageChanges
 }
 
 export interface Stop {
@@ -25,7 +25,7 @@ export interface Stop {
   readonly hasFailed?: boolean
   /** Marks the copy of a stop that does not call `onFinish`. */
   readonly isBackup?: boolean
-  /** A claim is sent as the stop of no turn, which a worker of release 0.8.0 ignores. */
+  /** A claim is sent as the stop of no turn. */
   readonly claim?: ChatState['claim']
 }
 
@@ -125,7 +125,7 @@ export function replacedBy({ messages }: ChatState, message: UiMessage): readonl
 export const isEdit = ({ messages }: ChatState, { id, role, parts }: UiMessage): boolean =>
   role === 'user' && messages.some((stored) => stored.id === id && !isDeepStrictEqual(stored.parts, parts))
 
-/** A page of release 0.8.0 does not list its removals. */
+/** A stored question without `changes` removes the messages that it replaces. */
 const removedIds = (state: ChatState, { message, changes }: Ask): ReadonlySet<string> =>
   new Set(changes?.remove ?? (message.role === 'user' ? replacedBy(state, message).map(({ id }) => id) : []))
 

@@ -10,11 +10,11 @@
  * - DELETE stops the open answer.
  *
  * A complete answer ends with `COMPLETE`. After any other end, the page starts again with GET. This one rule covers a
- * lost connection, a crashed worker, a cancellation and a dead letter. Release 0.8.0 sends none of the optional fields.
+ * lost connection, a crashed worker, a cancellation and a dead letter.
  */
 import type { Part, UiMessage } from '../sdk.ts'
 
-/** These two events have the fields of `Revision`. `ACCEPTED` precedes the answer to a request with `changes`. */
+/** These two events have the fields of `Revision`. `ACCEPTED` precedes the answer to a POST. */
 export const ACCEPTED = 'accepted'
 export const COMPLETE = 'complete'
 export const CHANGED = 'changed'
@@ -60,7 +60,7 @@ export interface TurnRequest {
   readonly after: unknown
   readonly body: Readonly<Record<string, unknown>>
   readonly version?: unknown
-  readonly changes?: PageChanges | undefined
+  readonly changes: PageChanges
   /** True if the page shows a conversation that it has not received from the route. */
   readonly hasOwnHistory?: boolean
 }

@@ -1,4 +1,4 @@
-/** The stored state of a chat. Workers of release 0.8.0 copy the optional fields without reading them. */
+/** The stored state of a chat. */
 import { hash } from 'node:crypto'
 import type { Part, UiMessage } from '../sdk.ts'
 import { type CallAddress, isAwaited } from './protocol.ts'
@@ -56,12 +56,12 @@ export interface Write {
   readonly backupOf?: string
   /**
    * The message with the call, in the backup of a follow-up. `backupOf` is then its turn, and the write applies only if
-   * a question has ended that turn without a stop. Release 0.9.0 ignores such a write.
+   * a question has ended that turn without a stop.
    */
   readonly followsUp?: string
   /**
    * Opens a follow-up, unless the history no longer has the version `from`. In the first backup of a decision, the
-   * follow-up is the rest of that job, which the route predicts. Releases 0.9.0 and 1.0.0 ignore the field.
+   * follow-up is the rest of that job, which the route predicts.
    */
   readonly opens?: { readonly followUp: FollowUp; readonly from?: string; readonly at: number }
   readonly continuation?: Continuation
@@ -84,7 +84,7 @@ export const newChat = (): ChatState => ({ messages: [], turns: [], open: null, 
 
 export const isNew = ({ turns, messages }: ChatState): boolean => turns.length + messages.length === 0
 
-/** A counter would miss the changes of 0.8.0 workers, and would start over after a deletion. */
+/** A counter would start over after a deletion. */
 export const versionOf = ({ messages }: Pick<ChatState, 'messages'>): string =>
   hash('sha256', JSON.stringify(messages), 'base64url')
 

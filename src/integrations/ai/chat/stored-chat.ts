@@ -8,14 +8,12 @@ import { clientInternals } from '../../../client/client-internals.ts'
 import { ignoreMissingJob } from '../../../client/entities/chat-deletion.ts'
 import type { EntityRef } from '../../../client/entities/entity-client.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState } from '../../../core/job.ts'
-import { LIMITS } from '../../../core/options/config.ts'
 import type { AnyEntity } from '../../../definitions/entity.ts'
-import { retry } from '../../../definitions/retry-policy.ts'
 import { parseHeader } from '../../../rules/entities/header.ts'
 import { FAILED, readStored } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
 import { digestOf } from '../step-names.ts'
-import { chunkOf, furthestRun, RUN_START, runsOf, toMessage, withEnding } from './chunks.ts'
+import { furthestRun, runsOf, toMessage, withEnding } from './chunks.ts'
 import type { ChatEntity, ChatMessages } from './definition.ts'
 import { followUpOf } from './follow-up.ts'
 import { applyStop, applyWrite, closeAll, type Stop } from './history.ts'
@@ -31,8 +29,6 @@ const REREAD_MS_MAX = 500
 /** A worker ends a cancelled job within its `killGrace`. After this time, it has probably crashed. */
 const STOP_WAIT_MS = 10_000
 const STOP_POLL_MS_MAX = 200
-/** A write runs no application code, so it fails only on a worker of release 0.8.0. It waits for a newer one. */
-const WRITE_RETRY = retry.fixed(LIMITS.attempts, '2s')
 
 interface OpenChat {
   /** Includes the changes that still wait for a worker. */
@@ -51,10 +47,8 @@ export interface ChatView extends OpenChat {
   readonly imported?: Write
 }
 
-export interface StoredAnswer {
+interface StoredAnswer {
   readonly runs: readonly (readonly Part[])[]
-  /** The `RUN_START` of the last run. */
-  readonly start: Part | undefined
   readonly cursor: string | undefined
 }
 
@@ -138,8 +132,7 @@ export class StoredChat {
 
   async readAnswer(id: JobId | undefined): Promise<StoredAnswer> {
     const entries = (id && (await readStored(this.hf, id).catch(ignoreMissingJob))?.entries) || []
-    const start = entries.map(chunkOf).findLast((chunk) => chunk?.type === RUN_START)
-    return { runs: runsOf(entries), start, cursor: entries.at(-1)?.cursor }
+    return { runs: runsOf(entries), cursor: entries.at(-1)?.cursor }
   }
 
   /** Returns what remains of an answer that does not complete. The job's own error could reveal secrets. */
@@ -147,7 +140,7 @@ export class StoredChat {
     const { runs } = await this.readAnswer(job?.id)
     // Chunks that the SDK rejects have failed the job, and must not block the chat too.
     const answer = await toMessage(withEnding(furthestRun(runs)), lastAnswerOf(state)).catch(() => undefined)
-    // A worker of release 0.8.0 would close an unfinished call as failed.
+    // Closing drops the parts that were cut off, which must not count as new parts that replace the backups.
     const [partial] = closeAll(state, answer ? [answer] : [])
     const errorText = String(runs.at(-1)?.find(({ type }) => type === 'error')?.errorText ?? FAILED)
     return {
@@ -185,17 +178,15 @@ export class StoredChat {
     }
   }
 
-  /** Returns the page that was first to claim the open calls of the last answer. */
-  async claim(answer: UiMessage, page: string): Promise<string> {
+  /** Returns the page that was first to claim the open calls of the last answer, unless a later one has replaced it. */
+  async claim(answer: UiMessage, page: string): Promise<string | undefined> {
     const calls = digestOf(
       answer.id,
       answer.parts.map(({ toolCallId }) => toolCallId),
     )
-    const id = await this.send('stop', { turn: `claim ${calls}`, claim: { calls, page } })
+    await this.send('stop', { turn: `claim ${calls}`, claim: { calls, page } })
     const { claim } = (await this.#readOnce()).state
-    if (claim?.calls === calls) return claim.page
-    // A worker of release 0.8.0 stores no claim, but the first job holds the idempotency key.
-    return Object((await this.hf.get(id))?.input).claim?.page ?? page
+    return claim?.calls === calls ? claim.page : undefined
   }
 
   get payloadBytesMax(): number {
@@ -219,7 +210,6 @@ export class StoredChat {
     const options = {
       idempotencyKey: `${type}:${turn}`,
       ...(type === 'answer' && { metadata: { chatTurn: turn } }),
-      ...(type === 'write' && { retry: WRITE_RETRY }),
     }
     return (await this.#ref.send(type, message, options)).id
   }

@@ -31,7 +31,7 @@ function parseRequest(json: unknown): TurnRequest | ClaimRequest {
     after,
     body: typeof body === 'object' ? { ...body } : {},
     version,
-    changes: changes === undefined ? undefined : parseChanges(Object(changes)),
+    changes: parseChanges(Object(changes)),
     hasOwnHistory: hasOwnHistory === true,
   }
 }
