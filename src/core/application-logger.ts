@@ -2,7 +2,7 @@
 
 import { format } from 'node:util'
 import { invalidArgument } from './errors.ts'
-import { guardLogger, LOG_LEVELS, type Logger, type LogLevel, levelFilter, withDocsLink } from './telemetry.ts'
+import { guardLogger, LOG_LEVELS, type Logger, type LogLevel, levelFilter } from './telemetry.ts'
 import { loggedFields, loggedLine, PLACEHOLDER } from './values/log-fields.ts'
 
 /** A logger whose methods take the message first, such as winston's, Nest's or `console`. */
@@ -34,7 +34,7 @@ const isWinston = (logger: object): boolean =>
 export function parseLogger(logger: Logger | MessageLogger): Logger {
   if (!hasPinoMethods(logger)) return guardLogger(adapt(writerOf(logger as Methods), levelFilter(), {}))
   if (!isWinston(logger)) return guardLogger(logger)
-  // Release 1.0.0 accepts winston with the added levels `trace` and `fatal`, and lets it apply its own level.
+  // A winston logger with the added levels `trace` and `fatal` applies its own level.
   const write = writerOf(logger as unknown as Methods, { trace: 'trace', fatal: 'fatal' })
   return guardLogger(adapt(write, (level) => logger.isLevelEnabled(level), {}))
 }
@@ -67,7 +67,7 @@ function adapt(write: Write, isLevelEnabled: (level: string) => boolean, binding
       // Plain data, because most loggers print a nested error as `{}`.
       const { fields, message = '' } = loggedLine(first, text)
       // The clone has ordinary prototypes, which a format with a template string needs.
-      write(level, format(message, ...values), structuredClone({ ...bindings, ...withDocsLink(fields) }))
+      write(level, format(message, ...values), structuredClone({ ...bindings, ...fields }))
     }
   return {
     ...Object.fromEntries(LOG_LEVELS.map((level) => [level, methodOf(level)])),

@@ -21,7 +21,8 @@ it('warns once if a worker claims from none of the queues of its job definitions
   for (const id of ['one', 'two']) await hf.worker({ handlers: mailers, queues: ['mial', 'post'], id })
   const text =
     "the worker claims from the queues mial, post, but its job definitions use mail. Check the worker's queues option"
-  expect(said).toEqual([[{ code: 'OTHER_LANES', worker_id: 'one' }, text]])
+  const docs = 'node_modules/holdfast/docs/reference/warnings.md#other_lanes'
+  expect(said).toEqual([[{ code: 'OTHER_LANES', worker_id: 'one', docs }, text]])
   await hf.close()
 })
 

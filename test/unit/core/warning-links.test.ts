@@ -1,6 +1,8 @@
 /** The log line of a warning links to its code in the manual. */
 import { readFileSync } from 'node:fs'
+import { pino } from 'pino'
 import { describe, expect, test, vi } from 'vitest'
+import { parseLogger } from '#dist/src/core/application-logger.js'
 import { createLogger } from '#dist/src/core/telemetry.js'
 import { WARNINGS } from '#dist/src/core/warning-codes.js'
 import { connect, defineJob } from '#dist/src/index.js'
@@ -43,6 +45,17 @@ test('a logger that takes the message first receives the link', async () => {
   }
   const docs = `node_modules/holdfast/${PAGE}#unfinished_job_deleted`
   expect(warn).toHaveBeenCalledWith(expect.any(String), expect.objectContaining({ docs }))
+})
+
+test("the application's own pino receives the link, and an error keeps its stack", () => {
+  const write = vi.fn()
+  const logger = parseLogger(pino({}, { write })).child({ job_id: '1' })
+  logger.warn({ code: 'DUE_BACKLOG' }, 'text')
+  logger.warn(Object.assign(new Error('late'), { code: 'DUE_BACKLOG' }))
+  expect(write.mock.calls.map(([line]) => JSON.parse(line))).toMatchObject([
+    { msg: 'text', docs: `node_modules/holdfast/${PAGE}#due_backlog` },
+    { msg: 'late', err: { stack: expect.stringContaining('late') } },
+  ])
 })
 
 test('the page has an anchor for every code', () => {
