@@ -42,7 +42,7 @@ function createSender(engine: WorkerEngine, { id, queues, handlers, leaseMs }: W
   const identity = { id: id + LOADING_SUFFIX, queues, ...handlers.handledBy(), types: handlers.types, leaseMs }
   return registerMember(engine, identity, {
     locks: new TaskLocks({}),
-    // Release 0.9.0 counts every member as a live worker unless it is stopping.
+    // A member counts as a live worker unless it is stopping.
     memberFields: () => ({ isLoading: true, isStopping: true }),
     status: () => ({ concurrency: 0, running: 0, isStopping: false, isLoading: true }),
   })

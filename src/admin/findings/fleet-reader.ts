@@ -3,7 +3,6 @@
  * begins or ceases to have problems, so the bytes per second stop growing with the fleet.
  */
 import { Membership } from '../../actors/kernel/membership.ts'
-import { systemClock } from '../../core/clock.ts'
 import type { ListedWorker } from '../../worker/worker-list.ts'
 import type { DataSource } from '../data-source.ts'
 
@@ -34,7 +33,7 @@ export class FleetReader {
   }
 
   async #readVersion(): Promise<string> {
-    this.#membership ??= new Membership({ backend: this.source.explainReader.backend, clock: systemClock })
+    this.#membership ??= new Membership({ backend: this.source.explainReader.backend })
     await this.#membership.refresh()
     const { version, counts } = this.#membership
     return `${version} ${counts.live} ${counts.listed}`

@@ -19,7 +19,7 @@ export interface PublishedEntity {
   /** Empty if the handlers are in a module, and the definition does not list the types. */
   readonly messageTypes: readonly string[]
   readonly hasConcurrencyKey: boolean
-  /** The `idle` option. Absent if it is not set, or if the worker's release does not publish it. */
+  /** The `idle` option. Absent if it is not set. */
   readonly idleMs?: number
   /** The compressed chart of a machine, or null if it is too large. Absent for other entities. */
   readonly chart?: string | null
@@ -77,7 +77,7 @@ export interface Heartbeat extends WorkerUsage {
   readonly nodeVersion: string
   /** The version of Holdfast. */
   readonly version: string
-  /** The shortest lease duration that the worker requests. Older releases do not report it. */
+  /** The shortest lease duration that the worker requests. A stored heartbeat can lack it. */
   readonly leaseMs?: number
   /** The application's release label, if one is configured. */
   readonly release?: string
@@ -100,9 +100,9 @@ export interface Heartbeat extends WorkerUsage {
   readonly outcomes?: readonly PackedOutcomes[]
   /** The definitions of entities, and those with failure hooks or a raised crash limit. Absent if there are none. */
   readonly definitions?: readonly PublishedDefinition[]
-  /** The worker's retention: first the general ages, then the overrides. Older releases do not report it. */
+  /** The worker's retention: first the general ages, then the overrides. A stored heartbeat can lack it. */
   readonly retentionMs?: readonly PublishedAges[]
-  /** The worker's retention counts. Absent if it has none, or if its release does not report them. */
+  /** The worker's retention counts. Absent if it has none. */
   readonly retentionCounts?: RetentionCounts
   /** The worker's longest-running steps, with their job ids. Absent if there are none. */
   readonly steps?: readonly { readonly id: string; readonly name: string; readonly forMs: number }[]
@@ -187,9 +187,9 @@ export interface MemberUpdate {
 export const COUNTS_ONLY = Number.MAX_SAFE_INTEGER
 
 export interface FleetCounts {
-  /** The member records that have not expired. Workers before 0.9.0 have none. */
+  /** The member records that have not expired. */
   readonly members: number
-  /** The workers of any release with a heartbeat in the last `DEFAULTS.ownerSilentMs`. */
+  /** The workers with a heartbeat in the last `DEFAULTS.ownerSilentMs`. */
   readonly recent: number
   /** Likewise for `DEFAULTS.workerLiveMs`. */
   readonly live: number

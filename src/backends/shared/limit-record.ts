@@ -1,7 +1,4 @@
-/**
- * The record of one key of a named limit, and the entries of its waiting list. Release 0.9.0 rewrites the same record.
- * It preserves unknown members, but on Redis only those that consist of integers.
- */
+/** The record of one key of a named limit, and the entries of its waiting list. */
 import type { LimitRank, LimitTicket, LimitWindow } from '../protocol/index.ts'
 
 /** A log merges the grants of each such fraction of its window. */
@@ -69,9 +66,10 @@ export interface LimitState {
   windows: WindowLog[]
   /** Absent until a take has waited. */
   list?: WaitingList
-  /** These three count the waiters of 0.9.0, which needs them in every record. */
+  /** Counts waiters that have no entry, until `abandonedAt`. Every record has both fields, but no call changes them. */
   readonly lists: readonly { readonly joined: number; readonly left: number }[]
   readonly abandonedAt: number
+  /** Nothing reads this. PostgreSQL's routine stores it, and changing a routine takes a migration. */
   readonly lastListId: number
 }
 

@@ -7,19 +7,12 @@ import type { WorkerProblem } from '../../core/worker-problem.ts'
 import type { HandlerUsage, PoolUsage, ResourceUsage, WorkerUsage } from '../../core/worker-usage.ts'
 import type { BlobError, Heartbeat, RetentionCounts, StoredWorker } from '../protocol/index.ts'
 
-/** Queues used to be called lanes. The stored fields keep those names, so that older versions can read them. */
+/** The stored record calls queues lanes. */
 const STORED_NAME = { queues: 'lanes', moreQueues: 'moreLanes' } as const
 
 export function writeWorker({ id: _id, queues, moreQueues, ...info }: Heartbeat): string {
-  // Earlier releases know no pause, but expect no claims from a stopping worker.
-  const isStopping = info.isStopping || info.isPaused === true
-  const text = JSON.stringify({
-    [STORED_NAME.queues]: queues,
-    [STORED_NAME.moreQueues]: moreQueues,
-    ...info,
-    isStopping,
-  })
-  // Earlier releases would take a loading worker for one that claims. They skip a record that is a JSON string.
+  const text = JSON.stringify({ [STORED_NAME.queues]: queues, [STORED_NAME.moreQueues]: moreQueues, ...info })
+  // The record of a loading worker is a JSON string, which `readWorker` skips unless it is asked for such workers.
   return info.isLoading ? JSON.stringify(text) : text
 }
 
@@ -145,6 +138,7 @@ export function readWorker(
       moreQueues: numberOrZero(info[STORED_NAME.moreQueues]),
       concurrency: numberOrZero(info.concurrency),
       running: numberOrZero(info.running),
+      // The record of a paused worker can have both flags.
       isStopping: info.isStopping === true && info.isPaused !== true,
       ...(info.isPaused === true && { isPaused: true }),
       host: isText(info.host) ? info.host : '',

@@ -10,7 +10,7 @@ import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/in
 import { connectWith } from '#dist/src/client/client.js'
 import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { over } from '../../support/faulty-backend.ts'
-import { announce, heartbeatOf } from '../../support/protocol.ts'
+import { heartbeatOf } from '../../support/protocol.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
@@ -416,21 +416,20 @@ describe('the membership', () => {
     expect(fleet.callersOf('topic.describe')).toEqual(['w1', 'w2', 'w3'])
   })
 
-  test('follows workers that join, stop and die, including those without a member record', async () => {
+  test('follows workers that join, stop and die', async () => {
     const fleet = newFleet()
     const backend = { ask: fleet.store.call.bind(fleet.store) } as never
-    const membership = new Membership({ backend, clock: fleet.world.process('reader') })
+    const membership = new Membership({ backend })
     const idsAfter = async (ms: number): Promise<readonly string[]> => {
       await fleet.run(ms)
       await membership.refresh()
-      return (await membership.list()).map(({ id }) => id).sort()
+      return membership.others.map(({ id }) => id).sort()
     }
     const [first, second, third] = [await fleet.add(), await fleet.add(), await fleet.add()]
-    await announce(fleet.store, [heartbeatOf('earlier', {})])
-    expect(await idsAfter(1_000)).toEqual(['earlier', 'w1', 'w2', 'w3'])
+    expect(await idsAfter(1_000)).toEqual(['w1', 'w2', 'w3'])
     FAULTS.stopped(first)
     FAULTS.frozen(second)
-    expect(await idsAfter(1_000)).toEqual(['earlier', 'w2', 'w3'])
+    expect(await idsAfter(1_000)).toEqual(['w2', 'w3'])
     expect(await idsAfter(9_000)).toEqual(['w3'])
     second.process.resume()
     expect(await idsAfter(1_000)).toEqual(['w2', 'w3'])

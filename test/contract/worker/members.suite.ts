@@ -68,10 +68,10 @@ export function membersSuite({ harness }: SuiteContext): void {
       expect((await raw.call('worker.members', { since })).changes).toContainEqual(['stops', '{}'])
     })
 
-    it('counts the workers that have no member record', async () => {
+    it('counts heartbeats apart from member records', async () => {
       const raw = await harness().raw()
       await send(raw, 'current')
-      await announce(raw, [heartbeatOf('earlier', {})])
+      await announce(raw, [heartbeatOf('other', {})])
       const { changes, counts } = await raw.call('worker.members', { since: COUNTS_ONLY })
       expect({ changes, counts }).toEqual({ changes: [], counts: { members: 1, recent: 2, live: 2, listed: 2 } })
     })

@@ -9,7 +9,6 @@ it('reads the members again only after they have changed', () => {
   let profiles = ['own', 'mail']
   const membership = {
     version: 1,
-    counts: { members: 3, recent: 3 },
     get others() {
       reads += 1
       return profiles.map((profile) => ({ profile }))
@@ -22,7 +21,4 @@ it('reads the members again only after they have changed', () => {
   profiles = ['own']
   membership.version += 1
   expect(group.othersIn('a')).toEqual([])
-  // A worker that is not a member changes only the counts.
-  membership.counts.recent += 1
-  expect(group.othersIn('a')).toBeNull()
 })

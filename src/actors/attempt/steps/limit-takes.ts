@@ -18,7 +18,7 @@ const SHORT_WAIT_MS = 1_000
 const EARLY_MS = 250
 /** A longer wait for a second limit frees its slot, or one tenant's spent daily quota would stop every worker. */
 const SECOND_LIMIT_WAIT_MS = 300_000
-/** The tickets are stored like the receipt of an enqueue, which every release can read. */
+/** The tickets are stored like the receipt of an enqueue. */
 const TICKETS_KEY = '~limits'
 const TRIES_KEY = '~limits/tries'
 /** Bounds the head of a checkpoint. After a cancellation, the limit's checks remove the entries of further takes. */
@@ -44,7 +44,7 @@ interface Take {
   expectedAt?: number | undefined
   /** The earliest `expectedAt` with which the take has refunded its chain. A run before then may refund again. */
   refundsUntil?: number | undefined
-  /** The position of a ticket that release 0.9.0 has stored. */
+  /** The position in a stored ticket without a `place`. */
   oldPosition?: number | undefined
 }
 
@@ -58,17 +58,16 @@ const isEarlyRepeat = ({ joint, result, refundsUntil = 0 }: Take): boolean =>
 const mayRefundChain = (take: Take): boolean =>
   (take.isChained || isEarlyRepeat(take)) && splitLimitId(take.joint.awaited.id).key !== null
 
-/** Release 0.9.0 reads and writes only the third member. It lets a ticket of an unknown list join one of its own. */
+/** A ticket without a `place` has only a position, in `old`. */
 type StoredTicket = readonly [
   id: string,
   step: string | null,
-  old: { readonly from: number },
+  old: { readonly from: number } | null,
   place?: { readonly ticket: LimitTicket; readonly waits: number } & Pick<
     Take,
     'since' | 'expectedAt' | 'refundsUntil'
   >,
 ]
-const OLD_TICKET = { level: -1, listId: -1, from: 0, to: 0 }
 
 const readStored = <T>({ endsWithLimitWait, receipts }: CheckpointCache, key: string): T[] =>
   JSON.parse((endsWithLimitWait && receipts.get(key)) || '[]') as T[]
@@ -165,7 +164,7 @@ export class LimitTakes {
       take.since = place?.since
       take.expectedAt = place?.expectedAt
       take.refundsUntil = place?.refundsUntil
-      if (place === undefined) take.oldPosition = old.from
+      if (place === undefined) take.oldPosition = old?.from
       return
     }
   }
@@ -216,7 +215,7 @@ export class LimitTakes {
     const isUrgent = change.isUrgent === true || (this.host !== null && this.#wouldRepeatGrant())
     const waiter = waiterFor(change, await env.limitWaiters.ranks.describe(job, isUrgent))
     if (oldPosition === undefined) return send({ waiter, isUrgent })
-    // Round 0 precedes every waiter that has joined since the upgrade.
+    // Round 0 precedes every waiter that has a place.
     const rank = [waiter.order, 0, oldPosition] as const
     return send({ ticket: { group: waiter.groups[1], rank, cost: change.cost, flow: 0, epoch: 0 } })
   }
@@ -309,7 +308,7 @@ export class LimitTakes {
       ...waiting.map(({ joint: { awaited, ticket, waits }, step, since, expectedAt, refundsUntil }) => [
         awaited.id,
         step?.name ?? null,
-        OLD_TICKET,
+        null,
         { ticket, waits, since, expectedAt, refundsUntil },
       ]),
       ...this.#tickets,

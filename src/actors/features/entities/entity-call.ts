@@ -61,6 +61,7 @@ const isReplayedTick = ({ job, address: { timer, tickAt }, header }: LoadedMessa
 const mayRunOutsideSequence = ({ message, timer, task }: EntityMessage): boolean =>
   timer !== undefined || task !== undefined || message === CANCEL_TASKS
 
+/** A stored message with a condition can have a placeholder as its own `version`. */
 const senderVersionOf = ({ condition, version }: EntityMessage): number => condition?.version ?? version
 
 export class EntityCall extends HandlerCall {
@@ -194,7 +195,7 @@ export class EntityCall extends HandlerCall {
     if (header.tasks !== undefined) await promises.read(job, address.task?.id, entities.reader)
     const head = positionOf(this.#loaded, timer, promises)
     const order = await readOrder(this.#loaded, head, promises, entities.reader)
-    // Every run of a handler with steps must start from the same state, even if a 0.7.0 worker let it overtake a timer.
+    // Every run of a handler with steps must start from the same state, even if its first run overtook a timer.
     const mustWait =
       (order.holdMs > 0 || order.earlier.length > 0) &&
       ('machine' in this.#entity || !job.resumed || !(await entities.reader.hasCheckpoints(job.id)))

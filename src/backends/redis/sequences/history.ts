@@ -22,11 +22,8 @@ export async function rebuildHistory(session: RedisSession, queue: string, statu
 async function takeStep(session: RedisSession, queue: string, status: string): Promise<boolean> {
   const store = async (next: string, members: readonly string[]): Promise<boolean> =>
     (await session.run('sequence_index', queue, [status, next, members.join('\n')])) === 1
-  if (status === SequenceHistory.INCOMPLETE) {
-    // The scan waits for the next round, because a 0.7.0 process that is still running would keep restarting it.
-    await store(`${Number.MAX_SAFE_INTEGER} ${await serverTimeMs(session)}`, [])
-    return false
-  }
+  if (status === SequenceHistory.INCOMPLETE)
+    return store(`${Number.MAX_SAFE_INTEGER} ${await serverTimeMs(session)}`, [])
   const [before, startedAt] = status.split(' ')
   const scan: QueueScan = { queue, matches: [], before: Number(before), createdBy: Infinity, isLocated: true }
   const filter = buildFilter({ queue, states: null, type: null, limit: BATCH.sequences, cursor: null })
