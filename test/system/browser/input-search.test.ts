@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { launchChromium } from '../../support/chromium.ts'
 import { createFixture, serve } from '../../support/dashboard.ts'
 
-test('a search can be stopped, distrusts an older server, and cancels only the jobs that it found', async () => {
+test('a search can be stopped and continued, and cancels only the jobs that it found', async () => {
   const { client: hf } = createFixture()
   onTestFinished(() => hf.close())
   const { id } = await hf.enqueue('send', { to: '<i>Zoë</i>' })
@@ -16,13 +16,8 @@ test('a search can be stopped, distrusts an older server, and cancels only the j
   await page.route(/cursor=/, () => {})
   await page.goto(`${await serve(hf.dashboard())}/jobs?state=queued&input=zoë`)
   await click('Stop')
-  await page.route(/cursor=/, (route) => route.continue({ url: route.request().url().replace('input=', 'ignored=') }))
-  await click('Search older jobs')
-  await page.getByText('older version of Holdfast').waitFor()
-  expect(await page.getByRole('checkbox').count()).toBe(0)
-
   await page.unroute(/cursor=/)
-  await click('Try again')
+  await click('Search older jobs')
   await page.getByText('Could not search 1 job.').waitFor()
   await page.getByText('{"to":"<i>Zoë</i>"}').waitFor()
   await click('Select all found')

@@ -61,7 +61,7 @@ test('recovers every order with the main buttons of the error groups, and charge
   expect(await finish()).toEqual(RECOVERED)
 })
 
-test('redrives the open dead letters of a list, with an operation that 1.1.0 can continue', async () => {
+test('redrives the open dead letters of a list, with an operation that is stored as a replay', async () => {
   const finish = await failOrders(hf)
   await hf.redrive(await deadOrder())
   await open('/jobs?state=dlq&queue=orders')

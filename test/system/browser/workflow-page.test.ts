@@ -133,8 +133,7 @@ test('cancels only the jobs with the selected wait', async () => {
   await page.getByText('Cancel…').click()
   await press('Cancel all')
   const operations = async () => (await hf.list({ state: 'completed', inputs: true })).jobs
-  // An earlier release reads only `filter`, which must not match any job.
-  await expectEventually(operations).toMatchObject([{ input: { filter: { until: 0 } } }])
+  await expectEventually(operations).toMatchObject([{ input: { filter: { waitingFor: 'signal' } } }])
   expect(await Promise.all(ids.map(async (id) => (await hf.get(id))?.state))).toEqual(['cancelled', 'scheduled'])
 })
 

@@ -174,8 +174,6 @@ test('enqueues into a sequence, and limits lists and bulk operations to it', asy
     'cancelled',
     'cancelled',
   ])
-  // An earlier release ignores the sequence, so the filter that it reads must match no job.
-  expect((await hf.get(id))?.input).toMatchObject({ filter: { until: 0 } })
 })
 
 test('finds, shows, messages and deletes entities with hostile keys on accessible screens', async () => {
