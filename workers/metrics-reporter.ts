@@ -74,7 +74,7 @@ export class MetricsReporter {
     return this.#registries.size > 0
   }
 
-  /** Takes the `holdfastMetrics` export of a module. Another value only causes a warning, because 1.0.0 ignores it. */
+  /** Takes the `holdfastMetrics` export of a module. Another value only causes a warning. */
   add(registry: unknown): void {
     if (registry === undefined) return
     if (!isPromRegistry(registry)) {

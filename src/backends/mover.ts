@@ -9,7 +9,7 @@ import type { ExportedKind, MoveKind, MoveRecords } from './protocol/move-record
 export interface MoveMark {
   /**
    * A closed namespace rejects every write with `storeMoved()`, except those of a `Mover`. That includes claims,
-   * maintenance, transactional enqueues and processes that were already connected. Earlier releases may get any error.
+   * maintenance, transactional enqueues and processes that were already connected.
    * Connecting and reading still work, and other namespaces are not affected.
    */
   readonly isClosed: boolean

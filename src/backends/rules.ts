@@ -94,7 +94,7 @@ export const DEADLINE_FAILURE: Failure = {
   message: 'the deadline passed while the job was waiting to start or resume',
 }
 
-/** Also recognizes the message that releases up to 0.2.0 have stored. */
+/** A stored failure can have either message. */
 export const isDeadlineWhileWaiting = (failure: Failure | null): boolean =>
   failure?.message === DEADLINE_FAILURE.message || failure?.message === 'the deadline passed before the job could start'
 

@@ -115,7 +115,7 @@ interface Range {
 
 /**
  * Returns the buckets that have samples, shortest first. Fine buckets replace a bucket only if they have all of its
- * samples, which they lack if a worker of release 1.0.0 contributed to it.
+ * samples, which they lack if a point without fine buckets was added to it.
  */
 function rangesIn(numbers: SeriesNumbers, span: SeriesSpan): readonly Range[] {
   return SUBDIVISIONS.flatMap((fineBuckets, index) => {

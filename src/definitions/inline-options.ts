@@ -23,7 +23,7 @@ const OTHER_OWNERS: readonly OptionOwner[] = [
 ]
 
 /**
- * Adds `options` to a handler. Released programs may pass any value there, so unknown options are rejected only next to
+ * Adds `options` to a handler. A program may pass any value there, so unknown options are rejected only next to
  * `needs`. Otherwise the worker warns about them.
  */
 export function withInlineOptions<Handler extends HandlerOptions>(

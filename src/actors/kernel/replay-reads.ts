@@ -22,7 +22,7 @@ export async function withReplayed(jobs: readonly StoredJob[], backend: BackendA
   return jobs.map((job) => (replays.has(job.id) ? { ...job, replayed: true } : job))
 }
 
-/** Releases up to 0.8.0 did not list every replay, so the fallback is the id that they would have used. */
+/** A dead letter can have a replay that it does not list. Such a replay has the shared id. */
 export const newestReplayId = (
   job: Parameters<typeof sharedReplayId>[0],
   replays: ReadonlyMap<JobId, readonly JobId[]> | null,

@@ -59,7 +59,7 @@ export const LAST_CHECKPOINT = 2 ** 14 - 1
 
 /**
  * Takes the place of a replay's id under a dead sub-job whose caller starts the call again. No job continues such a
- * sub-job. Release 0.9.0 reads the entry as a replay that was deleted.
+ * sub-job.
  */
 export const WITH_CALLER = 'caller'
 export const isOwnReplay = (id: JobId): boolean => id !== WITH_CALLER

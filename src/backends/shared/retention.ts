@@ -59,7 +59,7 @@ export const NEWEST_ATTEMPTS = 50
 
 /**
  * Returns the finished attempts to show, in order. `prunedCount` is the number of attempts after the first ones that are
- * no longer stored. Workers of an older version store every attempt, so `history` may exceed the limits.
+ * no longer stored. A stored `history` can have every attempt, and so exceed the limits.
  */
 export function trimHistory(history: readonly AttemptRecord[], prunedCount = 0): readonly AttemptRecord[] {
   const surplus = Math.max(0, history.length - FIRST_ATTEMPTS - NEWEST_ATTEMPTS)

@@ -1,7 +1,7 @@
 /**
  * The series points of outcomes that no handler produced, such as a dead letter after a crash or a deadline.
  *
- * Findings, including those of release 1.0.0, take a point of a queue as proof that its handlers run. Jobs that expire
+ * Findings take a point of a queue as proof that its handlers run. Jobs that expire
  * in a stalled queue would hide the stall. These points therefore have no queue, and store both names in `type`.
  */
 import { SERIES_OUTCOMES, type SeriesOutcome } from '../../core/series.ts'

@@ -16,7 +16,7 @@ CREATE TABLE holdfast_namespace (
   move_mark TEXT,
   is_closed INTEGER NOT NULL DEFAULT 0,
   -- The `expectedWait` of each queue that has one, as a JSON object of milliseconds by queue name. A row in
-  -- `queue_policy` would slow the queue's claims, and earlier releases delete such a row with its last limit.
+  -- `queue_policy` would slow the queue's claims.
   expected_waits TEXT NOT NULL DEFAULT '{}'
 ) STRICT;
 
@@ -587,7 +587,7 @@ CREATE TABLE holdfast_worker (
   id TEXT NOT NULL,
   heartbeat_at INTEGER NOT NULL,
   info TEXT NOT NULL,
-  -- The workers of one client share a connection. NULL for a worker of an earlier release.
+  -- The workers of one client share a connection. NULL until the worker has recorded it.
   connection_id TEXT,
   PRIMARY KEY (namespace_id, id)
 ) STRICT, WITHOUT ROWID;

@@ -1,7 +1,7 @@
 /**
  * The stored form of a value that is in a blob store: `PREFIX`, followed by a `BlobRef` as JSON. It starts like a
- * codec's envelope. Release 0.7.0, and any code that has not loaded the blob, therefore treat it as a value that they
- * can copy but not read. This format is stored, and must stay readable.
+ * codec's envelope. Code that has not loaded the blob therefore treats it as a value that it can copy but not read.
+ * This format is stored, and must stay readable.
  */
 import type { Payload } from '../../core/job.ts'
 import { ENVELOPE_VERSION, FORMAT_MARKER } from './kind.ts'

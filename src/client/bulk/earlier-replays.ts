@@ -1,5 +1,5 @@
 /**
- * Records the replays that earlier releases did not list under a dead letter. A bulk replay skips such a dead letter,
+ * Records the replays that are not listed under their dead letter. A bulk replay skips such a dead letter,
  * which would otherwise stay open however often the operator replays it.
  */
 import type { StoredJob } from '../../backends/protocol/index.ts'

@@ -1,6 +1,6 @@
 /**
  * Passes stored errors through the codec, because their text often quotes a job's data. Each stored form keeps the shape
- * of the plain one, with its code and a placeholder message. Stores, processes without the key and release 0.7.0 can
+ * of the plain one, with its code and a placeholder message. Stores and processes without the key can
  * therefore still parse, group and copy it. These formats are stored, and must stay readable.
  */
 import type { NewLogLine } from '../../backends/protocol/index.ts'
@@ -93,7 +93,7 @@ export function moveFailureToHead<Item extends Step>(step: Item, unwrap: Transfo
   if (typeof step.value !== 'string' || !step.head.includes(PLACEHOLDER)) return step
   const head = headOf(step)
   if (head.failure === undefined) return step
-  // Release 0.7.0 copies the encoded failure of a sub-job into the head.
+  // A checkpoint without a value has the encoded failure of its sub-job in the head.
   const failure = decodeFailure(step.value === '' ? head.failure : JSON.parse(step.value), unwrap) ?? head.failure
   return { ...step, head: headText({ ...head, failure }), value: envelopeOf(failure) }
 }

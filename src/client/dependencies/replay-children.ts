@@ -273,7 +273,7 @@ class ReplayPlan {
       generation.map(({ definition }) => definition.id),
       this.#context.backend,
     )
-    // Version 0.2.0 gave replays random ids. Such a replay is found as another cancelled child, next to its source.
+    // A stored replay with a random id is found as another cancelled child, next to its source.
     const ids = generation.map(({ definition }) => sourceOf(definition))
     const legacyReplayBySource = new Map(ids.map((id) => [this.#chains.sourceOfFailed(id), id]))
     const failed: JobId[] = []

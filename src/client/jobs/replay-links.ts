@@ -13,7 +13,7 @@ export async function readReplayIds(job: StoredJob, backend: BackendActor): Prom
   if (!isTerminal(job.state)) return []
   const [ids = []] = (await backend.ask('job.replays', { ids: [job.id] })).replays
   if (ids.some(isOwnReplay)) return ids.filter(isOwnReplay)
-  // Releases up to 0.8.0 did not record a replay that starts from the beginning.
+  // A stored replay that starts from the beginning can be missing from the list.
   const shared = await readRecord(sharedReplayId(job), backend)
   return shared === null ? [] : [shared.id]
 }

@@ -162,7 +162,7 @@ export class ScheduleOperations {
     return { plan, progress: { ...progress, running } }
   }
 
-  /** Accepts an ambiguous expression that an older Holdfast version stored, so that an upgraded application starts. */
+  /** Accepts an ambiguous expression that the schedule already has, so that its application still starts. */
   async #parseCron(id: string, value: unknown): Promise<string> {
     const warn = (message: string): void =>
       this.#context.logger.warn({ code: 'SCHEDULE_CRON_AMBIGUOUS' satisfies UnlimitedCode, schedule_id: id }, message)

@@ -1,6 +1,6 @@
 /**
  * Lets a replay use the idempotency keys of its source, because a step can fail after its effect. The link is a
- * bookkeeping checkpoint. Metadata would not do: older releases copy it to replays that must get new keys.
+ * bookkeeping checkpoint. Metadata would not do: it is copied to replays that must get new keys.
  */
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { Checkpoint, JobId } from '../../core/job.ts'

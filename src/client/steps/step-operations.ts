@@ -138,7 +138,7 @@ async function keepForReplay(signal: NewSignal, backend: BackendActor): Promise<
   if (job?.state === 'cancelled' && (await isInterruptedSubJob(job, backend)))
     return storeSignal({ ...signal, keepIf: 'cancelled' }, backend)
   if (job?.state !== 'dlq') return 'already_terminal'
-  // Releases up to 0.8.0 did not record a plain replay. The second read rules out a replay that was just recorded.
+  // A stored plain replay can be missing from the list. The second read rules out a replay that was just recorded.
   const replay = await readRecord(sharedReplayId(job), backend)
   if (replay !== null && (await backend.ask('job.replays', { ids: [job.id] })).replays[0]?.length === 0)
     return { forwardTo: [replay.id] }

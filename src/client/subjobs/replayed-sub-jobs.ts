@@ -40,7 +40,7 @@ export async function markSubJobs(
   }
 }
 
-/** For a caller that an earlier release has replayed. Every kind of replay repeats the calls that had not succeeded. */
+/** For a caller whose replay is not listed. Every kind of replay repeats the calls that had not succeeded. */
 export async function markFailedCalls(caller: JobId, context: Context): Promise<void> {
   const steps = (await readSteps(caller, context.backend)).filter((step) => headOf(step).outcome === 'done')
   await markSubJobs([{ replayOf: caller, steps }], context)

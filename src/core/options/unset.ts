@@ -1,6 +1,6 @@
 /**
  * Lets a program choose whether the types of options accept `undefined`. It must opt in, because under
- * `exactOptionalPropertyTypes` the wider types break released programs, such as one with `{ ...defaults, ...options }`.
+ * `exactOptionalPropertyTypes` the wider types break some programs, such as one with `{ ...defaults, ...options }`.
  */
 
 /**

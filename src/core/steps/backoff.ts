@@ -3,7 +3,7 @@ import type { JobRecord } from '../job.ts'
 
 /**
  * A job that is suspended in a backoff awaits this signal. `retryNowMany` sends it, so the store wakes the job only if it
- * is still in a backoff. Release 1.1.0 lists it as an ordinary signal.
+ * is still in a backoff.
  */
 export const BACKOFF_SIGNAL = '~backoff'
 

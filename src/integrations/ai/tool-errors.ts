@@ -7,7 +7,7 @@ import type { Part } from './sdk.ts'
 
 const PLAIN_LIMITS = { depth: 32, parts: 10_000, chars: 100_000, isHttpAware: true }
 
-/** Release 0.7.0 stores and reads only `name` and `message`. */
+/** A stored error can have only `name` and `message`. */
 export interface ToolError {
   readonly name: string
   readonly message: string

@@ -13,7 +13,7 @@ import type { ExecuteOptions } from './sdk.ts'
  */
 const HEAD_START_MS = 250
 
-/** The fields that are added to the checkpoint of a tool. Release 0.7.0 ignores them. */
+/** The fields that are added to the checkpoint of a tool. */
 interface StoredState {
   readonly changes?: ContextChanges
   /** The outcomes of the other calls, by step. They count as finished even if a crash prevents their own checkpoints. */

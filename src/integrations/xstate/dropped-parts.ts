@@ -7,7 +7,7 @@ import { httpFieldsOf, isHeaders } from '../../core/values/http-objects.ts'
 import type { Replace } from '../../core/values/map-objects.ts'
 import { joinList, type Part } from '../../core/values/parts.ts'
 
-/** Release 0.7.0 escapes keys that start with `holdfast$`, but stores these keys unchanged. */
+/** These keys are stored. They do not start with `holdfast$`, because such keys are escaped. */
 const VALUE_MARKER = '$holdfast$dropped'
 const PROPERTIES_MARKER = '$holdfast$droppedProperties'
 /** Takes the place of a note for the methods `get` and `has` of HTTP headers, which keep working. */

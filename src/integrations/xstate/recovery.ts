@@ -36,7 +36,7 @@ export function recoverIfAsked(stored: MachineState, { type, key, now }: Deliver
   if (type !== MACHINE_MESSAGES.resume || stored.snapshot.status !== 'error') return stored
   const point = recoveryPointOf(stored, now)
   if (point === undefined) {
-    const problem = `cannot resume the instance ${show(key)}, because its state before the failure is not stored: it was too large, or the instance did not fail on a worker of 0.8.0 or later. Delete the instance, and start it again`
+    const problem = `cannot resume the instance ${show(key)}, because its state before the failure is not stored, for example because it was too large. Delete the instance, and start it again`
     throw new HoldfastError('INVALID_STATE', problem, { details: { key } })
   }
   const { failedAt, ...earlier } = point

@@ -49,7 +49,7 @@ export class VisitTracker {
     }
   }
 
-  /** For a record of 0.7.0. If none of its retained steps has entered the state, the entry was before all of them. */
+  /** For a record without `visits`. If no retained step has entered the state, the entry was before all of them. */
   #estimate(node: AnyStateNode, { steps }: MachineState, nodes: Nodes): StateVisit {
     const entry = steps.findLast((step) => step.actor === ROOT_ACTOR && mayHaveEntered(step, node, nodes))
     return { at: (entry ?? steps[0])?.at ?? this.now }

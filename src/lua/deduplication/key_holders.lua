@@ -23,7 +23,7 @@ local function throttled_by(text)
 end
 
 -- Returns whether a job exists and has not finished. A record can name other jobs too: those that were deleted by hand,
--- or finished by an earlier release that did not free their keys.
+-- or that have finished without freeing their keys.
 -- `run_record` is optional, and saves a read. As in a Redis reply, false means that the job has none.
 local function is_unfinished(id, run_record)
   if run_record == nil then run_record = redis.call('HGET', Key.runs, id) end

@@ -1,5 +1,5 @@
--- Counts the members of a sorted set with a score up to `time`. This is a binary search by rank, because ACL rules that
--- users wrote for Holdfast 0.2.0 do not allow ZCOUNT.
+-- Counts the members of a sorted set with a score up to `time`. This is a binary search by rank, because a user's
+-- ACL rules may not allow ZCOUNT.
 local function count(set, time)
   local low, high = 0, redis.call('ZCARD', set)
   while low < high do

@@ -1,5 +1,5 @@
--- Stops the scripts of earlier releases, which do not know `Key.closed`. They read certain keys before their first
--- write, and fail if such a key is a string. Its contents are under `closed_key` meanwhile.
+-- In a closed namespace, certain keys are strings, and their contents are under `closed_key`. Opening deletes such a
+-- key if it has no `closed_key`, so closing must always move it.
 
 -- Call this only when `is_blocked` changes.
 local function set_blocked(key, closed_key, is_blocked)

@@ -20,7 +20,7 @@ local version = Format.integer(math.max(clock.now_us, (redis.call('GET', Key.mov
 local is_closing, was_closed = is_closed == Flag.ON, redis.call('GET', Key.closed) ~= false
 permissions.check(Key.closed, { 'SET', 'DEL' })
 
--- Earlier releases read these keys to register a queue, to create a stream and to change a schedule.
+-- These keys are read to register a queue, to create a stream and to change a schedule.
 if is_closing ~= was_closed then
   blocked_keys.set_blocked(Key.feed, Key.closed_feed, is_closing)
   blocked_keys.set_blocked(Key.streams, Key.closed_streams, is_closing)

@@ -1,6 +1,6 @@
 -- Closes or opens one queue or stream partition for `holdfast move`. Most scripts check `Key.closed`. Closing also
--- makes four fields invalid that enqueues, claims, updates and publishes read before they write. That stops earlier
--- releases, and saves the most frequent scripts a command. A queue has two layouts: its plain keys and its topic keys.
+-- makes four fields invalid that enqueues, claims, updates and publishes read before they write. That saves the
+-- most frequent scripts a command. A queue has two layouts: its plain keys and its topic keys.
 --
 --! keys: closed move_version
 --! keys per layout: meta leases step_index closed_step_index
@@ -24,7 +24,7 @@ local function set_field(hash, field, value)
 end
 
 local function apply(hash, leases, step_index, closed_step_index)
-  -- Earlier releases read the index before they store a signal. A running job needs it for its checkpoints, and makes
+  -- The index is read before a signal is stored. A running job needs it for its checkpoints, and makes
   -- the move open the store again. No lease begins or ends while the queue is closed.
   if is_closing ~= was_closed and redis.call('EXISTS', leases) == 0 then
     blocked_keys.set_blocked(step_index, closed_step_index, is_closing)

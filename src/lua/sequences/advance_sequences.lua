@@ -15,8 +15,8 @@ local bulk = require('lib/bulk')
 local clock = require('lib/clock')
 local job_record = require('lib/job_record')
 
--- A job is lost if it is still in its sequence although it was deleted by hand, is corrupt, or was finished by an older
--- version that does not know sequences. One call of `advance` drops this many, and maintenance the rest.
+-- A job is lost if it is still in its sequence although it was deleted by hand, is corrupt, or has finished without
+-- leaving it. One call of `advance` drops this many, and maintenance the rest.
 local LOST_JOBS_MAX = 300
 
 -- `header` is nil for a deleted or corrupt job. A job with a lease is never lost, because its handler may still run.

@@ -1,8 +1,8 @@
 -- The index that lists the unfinished and retained jobs of one sequence. A sequence is the jobs that share a key.
 -- `Key.sequence_history` has a member `<digest of the key><job number><id>` from a job's enqueue until its deletion.
 --
--- Release 0.7.0 lacks the index. Its enqueues set `Meta.HAS_SEQUENCES` to `SequenceHistory.INCOMPLETE`, so lists
--- scan the queue until maintenance has rebuilt the index. Its deletions leave members behind, which `sweep` removes.
+-- If `Meta.HAS_SEQUENCES` is `SequenceHistory.INCOMPLETE`, jobs are missing from the index, and lists scan the queue
+-- until maintenance has rebuilt it. A stored index can also have members of deleted jobs, which `sweep` removes.
 
 local bulk = require('lib/bulk')
 

@@ -1,5 +1,5 @@
 -- Stores one step of a rebuild of the index of sequences (see sequence_history.lua). It does nothing if the status has
--- changed, because another process has taken the step, or because an older release has enqueued a job since.
+-- changed, because another process has taken the step.
 --
 --! keys: meta definitions sequence_positions sequence_history
 --! args:

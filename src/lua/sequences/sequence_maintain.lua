@@ -1,6 +1,6 @@
 -- Does three kinds of maintenance for a queue:
 -- - It repairs one page of sequences, which are jobs that share a key and run one at a time. A sequence is stuck if its
---   first job is lost: deleted by hand, or finished by an older version that does not know sequences.
+--   first job is lost: deleted by hand, or finished without leaving its sequence.
 -- - It removes deleted jobs from one page of the index in sequence_history.lua.
 -- - It deletes old receipts. A receipt has the number of a client's last enqueued job, by which resends are recognised.
 --

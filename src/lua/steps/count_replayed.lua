@@ -1,5 +1,5 @@
--- Counts the dead letters that were replayed. They have the score `Time.NEVER` in `Key.step_index`. Every release
--- removes or resets that entry when it deletes the job, so the count is never too high, as a separate counter could be.
+-- Counts the dead letters that were replayed. They have the score `Time.NEVER` in `Key.step_index`. Deleting the
+-- job removes or resets that entry, so the count is never too high, as a separate counter could be.
 
 local count_due = require('lib/count_due')
 

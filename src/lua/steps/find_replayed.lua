@@ -1,5 +1,5 @@
--- Finds the replayed dead letters that count_replayed.lua misses: an earlier release replayed them, or the client died
--- before it confirmed the replay (see signal_forward.lua).
+-- Finds the replayed dead letters that count_replayed.lua misses: their replay was never confirmed, for example
+-- because the client died (see signal_forward.lua).
 
 local bulk = require('lib/bulk')
 local clock = require('lib/clock')

@@ -1,7 +1,7 @@
 -- Deletes the checkpoints (stored step results), signals and live output of jobs that are gone. All are in the hash
 -- `Key.steps`.
 --
--- Data can exist without its job, for example after an earlier release deleted the job. `Key.step_index` therefore
+-- Data can exist without its job, for example after the job was deleted by hand. `Key.step_index` therefore
 -- lists all data by the time at which `sweep` next checks that its job still exists.
 
 local bulk = require('lib/bulk')

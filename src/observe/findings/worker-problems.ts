@@ -39,7 +39,6 @@ export function problemFindings(workers: readonly ListedWorker[]): readonly Find
   return [...blobFindings(live), ...findings]
 }
 
-/** Reads `blobErrors`, which workers of release 0.9.0 send too. */
 function blobFindings(workers: readonly ListedWorker[]): readonly Finding[] {
   const affected = workers.filter(({ blobErrors }) => blobErrors !== undefined)
   const error = affected[0]?.blobErrors?.[0]

@@ -3,8 +3,8 @@ import type { EntityMessage } from '../../core/job.ts'
 import { type EntityHeader, IDLE_TIMER } from './header.ts'
 
 /**
- * The message that asks for an idle timer names this timer, which no record lists. An older release therefore skips the
- * message. The message deletes nothing itself, so the messages that are waiting behind it keep the entity alive.
+ * The message that asks for an idle timer names this timer, which no record lists. The message deletes nothing itself,
+ * so the messages that are waiting behind it keep the entity alive.
  */
 export const IDLE_CHECK = { name: IDLE_TIMER, id: '$check' } as const
 

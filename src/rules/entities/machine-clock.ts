@@ -19,7 +19,7 @@ export interface MachineClock {
   readonly at: number
   /** How many late timers and results have started another timer or promise, less `STEPS_PER_EVENT` for each event. */
   readonly lateSteps: number
-  /** Written by 0.8.0, whose skips moved `at`: the value before the skip. */
+  /** In a stored clock whose `at` a skip has moved: the value before the skip. It is only read. */
   readonly skippedFrom?: number
 }
 

@@ -163,7 +163,7 @@ export interface RecoveryPoint extends Pick<MachineState, 'version' | 'snapshot'
 export interface StateVisit {
   /** When a worker entered the state, in epoch milliseconds on the store's clock. */
   readonly at: number
-  /** Tells visits in the same millisecond apart. Absent if 0.7.0 entered the state, which was at `at` or earlier. */
+  /** Tells visits in the same millisecond apart. Without it, the state was entered at `at` or earlier. */
   readonly step?: number
   /** The tokens of the bulk events that the instance has handled during this visit. */
   readonly handled?: readonly string[]
@@ -172,6 +172,6 @@ export interface StateVisit {
 /** Stored in the entity's header, so that instances can be counted without reading their states. */
 export interface MachineSummary extends Pick<MachineActor, 'states'> {
   readonly status: ActorStatus
-  /** One for each of `states`. Absent if a 0.7.0 worker wrote the record. */
+  /** One for each of `states`. A stored record can lack them. */
   readonly visits?: readonly StateVisit[]
 }

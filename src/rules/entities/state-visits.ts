@@ -12,7 +12,7 @@ export interface StateFilter {
   readonly enteredBefore: number
 }
 
-/** A header of 0.7.0 has no visits. No state was entered after its last handler, so no instance matches too early. */
+/** A header without `visits` has entered no state after its last handler, so no instance matches too early. */
 export const summaryOf = ({ machine, activeAt }: EntityHeader): MachineSummary | undefined =>
   machine && { ...machine, visits: machine.visits ?? machine.states.map(() => ({ at: activeAt })) }
 

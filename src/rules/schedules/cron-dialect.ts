@@ -1,6 +1,6 @@
 /**
- * Reads the cron dialects of other schedulers. Common forms are rewritten to the strict syntax that every release can run, because
- * workers of an older release read the stored expression too. Forms that other schedulers interpret differently are rejected.
+ * Reads the cron dialects of other schedulers. Common forms are rewritten to the strict syntax, which is stored.
+ * Forms that other schedulers interpret differently are rejected.
  */
 import { CronPattern } from 'croner'
 import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
@@ -85,7 +85,7 @@ export function normalizeCron(value: unknown): string {
 
 /**
  * Returns a warning for a six-field expression that Quartz runs one day earlier, or null. It cannot be rejected, because it is also
- * a correct expression for Spring, cron-parser and earlier releases of Holdfast.
+ * a correct expression for Spring and cron-parser.
  */
 export function cronWarning(value: unknown): string | null {
   const fields = fieldsOf(value)

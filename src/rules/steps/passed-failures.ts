@@ -26,7 +26,7 @@ export function passedFailures(heads: readonly StepHead[], end: Failure | null):
   // Failures reach the handler in order, so a call that follows one of them follows all earlier ones too.
   const followed = new Set(heads.map(({ afterFailure }) => afterFailure))
   const lastFollowed = earlier.findLastIndex(({ name, outcome }) => outcome === 'failed' && followed.has(name))
-  // In the data of earlier releases, any later result may be that of a fallback.
+  // After a failure without `isTracked`, any later result may be that of a fallback.
   const lastFinished = earlier.findLastIndex(isFinishedWork)
   const isPassed = ({ outcome, isTracked }: StepHead, index: number): boolean =>
     outcome === 'failed' && index <= (isTracked ? lastFollowed : lastFinished)

@@ -55,7 +55,7 @@ export function receivedInEither(
   }
 }
 
-/** Reconstructs the point for a worker of 0.6.1 or earlier, which stores only how many results the handler had received. */
+/** Reconstructs the point for a mark without `resumeAt`, which has only how many results the handler had received. */
 export function resumePointAfter(resultCount: number, checkpoints: readonly StoredCheckpoint[]): ResumePoint {
   const pending = new Set<string>()
   let [checkpoint, remaining] = [0, resultCount]

@@ -18,7 +18,7 @@ export interface ChunkHeader {
   readonly totalBytes: number
   /** Set if the chunk's values were emitted inside steps. */
   readonly isInStep?: true
-  /** The names of those steps. Workers of 0.6.1 and earlier store none. */
+  /** The names of those steps. A stored chunk can lack them. */
   readonly steps?: readonly string[]
   /** For each value, the index of its step in `steps`. Omitted if there is only one step. */
   readonly stepIndexes?: readonly number[]
@@ -32,7 +32,7 @@ export interface ChunkHeader {
   readonly valueCount?: number
   /** In a mark: the shapes of those values (see `value-shapes.ts`). */
   readonly shapes?: readonly string[]
-  /** In a mark that 0.6.1 has stored without `resumeAt`: the number of results that the handler had received. */
+  /** In a mark without `resumeAt`: the number of results that the handler had received. */
   readonly suspendedAfter?: number
 }
 

@@ -31,7 +31,7 @@ export async function readLastChunk(owner: AttemptOwner): Promise<ParsedChunk | 
 export async function readResumePoint(owner: AttemptOwner, chunk: ParsedChunk): Promise<ResumePoint | null> {
   if (chunk.resumeAt !== undefined) return chunk.resumeAt
   if (chunk.suspendedAfter === undefined) return null
-  // Workers of 0.6.1 and earlier store only a count of results, so rebuild the point from earlier runs' checkpoints.
+  // A mark without `resumeAt` has only a count of results, so rebuild the point from earlier runs' checkpoints.
   return resumePointAfter(chunk.suspendedAfter, await readEarlierCheckpoints(owner))
 }
 

@@ -40,7 +40,7 @@ async function statusOf(job: StoredJob, now: number, reader: SequenceReader): Pr
     // A worker without a free slot also schedules a task.
     const hasSnoozed = progress !== null && (!isStartMarker(marker) || marker.hasSnoozed)
     if (hasSnoozed || (progress !== null && (await reader.hasCheckpoints(job.id)))) return 'suspended'
-    // A longer wait without a marker is that of a promise which a 0.7.0 worker has started.
+    // A longer wait without a marker is that of a promise which has started without storing one.
     return job.runAt - job.updatedAt > 2 * CATCH_UP_MS ? 'suspended' : 'waiting'
   }
   if (state !== 'running' || (leaseExpiresAt ?? now) < now) return 'waiting'

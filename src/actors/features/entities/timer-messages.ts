@@ -36,7 +36,7 @@ export async function findTimerMessages(
     return null
   }
   const states = await reader.states(job.queue, timers.map(messageIdOf))
-  // A replay, and a message that a 0.7.0 worker has enqueued, have another id.
+  // A waiting message can have another id, for example if it is a replay.
   const others = states.includes(null) ? await reader.waitingMessages(job) : []
   const otherIds = new Map(others.map(({ id, address }) => [address.timer?.id, id]))
   return timers.map((timer, index) =>

@@ -45,7 +45,7 @@ export function readPoolTarget(pool: Pool): PoolTarget | string {
   const { options } = pool
   if (options.stream !== undefined) return 'stream'
   if (options.Client !== undefined) return 'Client'
-  // As in earlier releases, a connection string is the only source of the name if there is one.
+  // A connection string is the only source of the name if there is one.
   const name = (options.connectionString === undefined && options.application_name) || 'holdfast'
   let parameters: ConnectionParameters
   try {

@@ -180,7 +180,7 @@ WHERE parent.is_notifying::integer = 1
   AND @parent_by_id(input)
 
 -- name: parent_pin
--- Moves a job to stage 2 if it gets a child after it has finished. In a store from an older release, the job can
+-- Moves a job to stage 2 if it gets a child after it has finished. A stored job can
 -- already have children that were never notified (version 0), so `is_notifying` is set for them.
 --! rows: id text
 WITH before_pin AS MATERIALIZED (

@@ -82,7 +82,7 @@ feed_events AS (
     finished.now AS at, stream_partition.partition_id, finished."to" AS type, finished.id AS key,
     json_strip_nulls(
       json_build_object(
-        -- Stored feed events call the queue `lane`, as earlier releases did.
+        -- Stored feed events call the queue `lane`.
         'id', finished.id, 'lane', finished.queue, 'type', finished.type, 'state', finished."to",
         'attempt', finished.attempts, 'code', finished.dlq_code, 'at', finished.now
       )

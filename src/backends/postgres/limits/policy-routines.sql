@@ -3,7 +3,7 @@
 -- Locks the policy, so that the queue's claims run one at a time. `policy` is NULL if the queue has none.
 --
 -- Callers first wait in line for an advisory lock. PostgreSQL grants that lock in order, whereas each update of a row
--- wakes all its waiters. The row lock is still needed, because policy changes and earlier releases take only that one.
+-- wakes all its waiters. The row lock is still needed, because policy changes take only that one.
 --
 -- A lock timeout is an error only if one session kept the row for the whole wait. Otherwise the line is moving, and
 -- the function returns `is_busy` without the lock.

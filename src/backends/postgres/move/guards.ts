@@ -1,6 +1,6 @@
 /**
  * The triggers that reject writes to a closed namespace. They exist only while it is closed. Unlike a flag in a row, they
- * also stop earlier releases, SQL producers and transactions with an old snapshot.
+ * also stop SQL producers and transactions with an old snapshot.
  */
 import { type TableName, tablesOf } from '../../sql/move/tables.ts'
 

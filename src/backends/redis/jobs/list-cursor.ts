@@ -2,8 +2,7 @@
  * Encodes the cursor of a job listing. With few queues it holds a position in each. Otherwise it holds one creation
  * time and a position in one queue. That is enough, because jobs with the same creation time are ordered by queue.
  *
- * The second form can end with a forecast (see `list-forecast.ts`). The position is complete without it, so release
- * 1.1.0, which ignores the forecast, continues at the same job.
+ * The second form can end with a forecast (see `list-forecast.ts`). The position is complete without it.
  */
 
 import { invalidArgument } from '../../../core/errors.ts'

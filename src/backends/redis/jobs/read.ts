@@ -163,7 +163,7 @@ const parseAwaitedNames = (lines: string): readonly string[] =>
     .slice(1)
     .map((line) => JSON.parse(line) as string)
 
-/** `laterAttemptCount` counts the attempts after the first ten. Older versions store attempts out of order. */
+/** `laterAttemptCount` counts the attempts after the first ten. A stored history can be out of order. */
 function decodePastAttempts(history: string, laterAttemptCount: number): readonly AttemptRecord[] {
   if (history === '') return []
   const attempts = parseAttempts(history).sort((a, b) => a.leaseEpoch - b.leaseEpoch)

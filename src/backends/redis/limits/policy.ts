@@ -90,7 +90,7 @@ async function readPolicy(session: RedisSession, queue: string): Promise<QueuePo
   return policy.paused || settings.some((each) => each !== null) ? policy : null
 }
 
-/** Returns no details if an older version, which stores only a flag, paused the queue. */
+/** Returns no details for a pause that is stored as only a flag. */
 async function readPause(
   session: RedisSession,
   meta: string,

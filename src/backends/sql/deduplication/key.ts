@@ -54,7 +54,7 @@ type Debounce = Extract<Deduplication, { kind: 'debounce' }>
 /** Each sender (an enqueuing client) with its last applied job id, least recent first. */
 type Senders = readonly (readonly [sender: string, id: JobId])[]
 
-/** The `senders` column also lists the replaced jobs, under a name that no client has. Earlier releases keep them. */
+/** The `senders` column also lists the replaced jobs, under a name that no client has. */
 const REPLACED = '~'
 
 /** Returns the jobs that lost the key while they were being cancelled, oldest first. */

@@ -205,7 +205,7 @@ export function readJob(row: JobRow): StoredJob {
     maxCrashes: row.max_crashes,
     retry: readObject<RetryPolicy>(row.retry, id, 'retry'),
     idempotencyKey: row.idempotency_key,
-    // Version 0.1.0 archived deferred jobs with their type label in this column.
+    // An archived job can have the type label of a deferred job in this column.
     concurrencyKey: row.concurrency_key !== null && isLabel(row.concurrency_key) ? null : row.concurrency_key,
     metadata: readObject<Record<string, unknown>>(row.metadata, id, 'metadata'),
     traceId: row.trace_id,

@@ -23,7 +23,7 @@ export interface QueueRow {
   readonly limited: number
   /** The key after which the next claim continues through `key_hint`. */
   readonly parked_after: string
-  /** Null if the queue is not paused or was paused by version 0.1.0. */
+  /** Null if the queue is not paused, or if its pause has no details. */
   readonly pause_since: number | null
   readonly pause_by: string | null
   readonly pause_reason: string | null

@@ -169,7 +169,7 @@ function* pauseStateAfter(
 ): Plan<Pick<QueuePolicy, 'paused' | 'pause'>> {
   const before = storedPause(row)
   const paused = requested.paused ?? row?.paused === 1
-  // An older version pauses without details. Such a pause has no end, so no other pause is longer.
+  // A stored pause without details has no end, so no other pause is longer.
   const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
   if (!paused || keepsOldPause) return { paused }
   // Both reads include the store's time.

@@ -61,7 +61,7 @@ export function* maintain(
   yield* endPauses(queues)
   const hasMoreKeys = yield* maintainKeys(queues, limit, dialect)
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
-  // A policy change that raced with a topic's registration, or version 0.1.0, may have overwritten the topic's limiter.
+  // A policy change that raced with a topic's registration may have overwritten the topic's limiter.
   yield* unlessLocked('close topics', () => change('topic_close', byQueue(topics.map(({ queue }) => queue))))
   for (const topic of topics) yield* unlessLocked('repartition', () => moveLate(topic), topic.queue)
   const waitingTypes = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics, HEAD_WAITS_MS))]

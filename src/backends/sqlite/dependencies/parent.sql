@@ -142,7 +142,7 @@ WHERE namespace_id = :ns
   )
 
 -- name: parent_pin
--- Moves a job to stage 2 if it gets a child after it has finished. In a store from an older release, the job can
+-- Moves a job to stage 2 if it gets a child after it has finished. A stored job can
 -- already have children that were never notified (version 0), so `is_notifying` is set for them.
 INSERT INTO holdfast_parent (
   namespace_id, id, queue, state, seq, outcome_version, is_notifying, finished_at, keep_until, output_until, check_at

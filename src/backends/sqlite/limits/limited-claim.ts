@@ -95,7 +95,7 @@ function* readStatus(index: KeyIndex): Plan<KeyStatus> {
   const { queue, by_key } = index.row
   if (by_key === 1) return yield* readKeyStatus(queue)
   const hasParked = yield* isAnyParked(queue)
-  // Versions before 0.7.0 parked jobs under their keys for `maxPerKey`, but did not list those keys in `key_state`.
+  // Stored jobs can be parked for `maxPerKey` under keys that `key_state` does not list.
   if (hasParked && (yield* isAnyParked(queue, AFTER_LABELS))) index.startServingByKey()
   return { ...EMPTY_STATUS, has_ready: 1, has_deferred: Number(hasParked) }
 }

@@ -82,7 +82,7 @@ ON CONFLICT (namespace_id, id) DO UPDATE SET
   info = excluded.info
 
 -- name: worker_connections (SQLite only)
--- Records a worker's connection, and counts the connections that have live workers. A worker of an earlier release
+-- Records a worker's connection, and counts the connections that have live workers. A row without `connection_id`
 -- counts as one connection.
 UPDATE holdfast_worker SET connection_id = :connection_id
 WHERE namespace_id = :ns AND id = :id AND connection_id IS NOT :connection_id;

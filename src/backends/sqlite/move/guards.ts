@@ -1,6 +1,6 @@
 /**
  * The triggers that reject writes to a closed namespace. They exist only while it is closed, and fire on every
- * connection, including the application's own and those of earlier releases.
+ * connection, including the application's own.
  */
 import { OFFSET_BITS, STEP_BITS, type Table, tablesOf } from '../../sql/move/tables.ts'
 import { CLOSED_BY_MOVE } from '../connection/errors.ts'

@@ -110,7 +110,7 @@ SELECT
   @event_key(stream_partition.partition_id, stream_partition.last), :now, :to, job.id,
   json_patch(
     json_object(
-      -- Stored feed events call the queue `lane`, as earlier releases did.
+      -- Stored feed events call the queue `lane`.
       'id', job.id, 'lane', job.queue, 'type', job.type, 'state', :to, 'attempt', job.attempts,
       -- The driver binds numbers as floats, which JSON would show with a decimal point.
       'at', CAST(:now AS INTEGER)

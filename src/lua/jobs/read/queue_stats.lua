@@ -90,8 +90,8 @@ local function read_stats(first_key)
   local queued_count = fifo_count + redis.call('ZCARD', ready) + parked_count
   -- Children wait for their parents. A follow-up is a debounced job that waits for another job with its key.
   local blocked_count = redis.call('HLEN', blocked_children) + (tonumber(follow_up_count) or 0)
-  -- Jobs that wait for an earlier job of their sequence have no counter, because an older release that cancels one
-  -- would not update it. Blocked jobs of every kind are scheduled at `Time.NEVER`, so count those instead.
+  -- Jobs that wait for an earlier job of their sequence have no counter. Blocked jobs of every kind are scheduled
+  -- at `Time.NEVER`, so count those instead.
   if has_sequences then blocked_count = redis.call('ZCARD', scheduled) - count_due.count(scheduled, Time.NEVER - 1) end
   local dead_count = redis.call('ZCARD', dlq)
   return {

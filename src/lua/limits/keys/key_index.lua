@@ -126,8 +126,8 @@ local function index_keys(policy, max_count)
   return has_due_keys or policy.index_cursor
 end
 
--- Returns whether some parked jobs may be missing from the index. Holdfast before 0.7.0 parks jobs without indexing
--- them, and overwrites `Meta.INDEX_MARK` as it does. Those versions cannot claim from a queue that `is_keyed`.
+-- Returns whether some parked jobs may be missing from the index. A stored queue can have such jobs if its
+-- `Meta.INDEX_MARK` is not `KeyOrder.INDEXED`, unless it `is_keyed`.
 local function has_unmarked_jobs(policy)
   local is_marked = policy.limits_text and policy.index_mark == KeyOrder.INDEXED
   return not (policy.is_keyed or is_marked) and redis.call('EXISTS', Key.parked) == 1

@@ -44,7 +44,7 @@ local function read()
     is_keyed = suffix == Limits.KEYED_SUFFIX, -- whether the queue is in keyed mode
     labels_text = labels_text or '', -- the job types that wait for a worker with their handler
     index_cursor = index_cursor, -- where a rebuild of the index continues: '' at its start, false if none is running
-    index_mark = index_mark, -- `KeyOrder.INDEXED`, unless an older version may have bypassed the index (key_index.lua)
+    index_mark = index_mark, -- `KeyOrder.INDEXED`, unless parked jobs may be missing from the index (key_index.lua)
   }
 end
 

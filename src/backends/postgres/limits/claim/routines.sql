@@ -210,7 +210,7 @@ BEGIN
   parked := holdfast.parked_groups(policy, in_types);
   deferred_types := parked.deferred_types;
   IF NOT policy.by_key THEN
-    -- Versions before 0.7.0 parked jobs under their keys, but did not list those keys in `key_state`.
+    -- Stored jobs can be parked under keys that `key_state` does not list.
     IF NOT parked.has_keys AND NOT policy.fair AND policy.key_rate_limit IS NULL THEN RETURN; END IF;
     advanced := holdfast.queue_served_by_key(policy);
   END IF;

@@ -176,7 +176,7 @@ BEGIN
       refused_probes := refused_probes + (change @> '{"isProbe": true}')::integer;
       CONTINUE WHEN ticket IS NULL OR wait.likely_ms > (change ->> 'maxWaitMs')::numeric;
 
-      -- Release 0.9.0 may have expired an earlier record, and left its entries behind.
+      -- Entries can remain from an earlier record that has expired.
       IF NOT has_list THEN DELETE FROM holdfast.limit_waiter WHERE namespace_id = in_ns AND id = in_id; END IF;
       has_list := true;
       groups := holdfast.limit_join(in_ns, in_id, groups, ticket, change ->> 'job', now_ms);
