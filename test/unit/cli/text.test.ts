@@ -70,6 +70,7 @@ describe('passwords in URLs', () => {
     ['postgres://user:s3cret@host/db?sslmode=on', 'postgres://***@host/db?sslmode=on'],
     ['failed: rediss://user:s3cret@host: refused', 'failed: rediss://***@host: refused'],
     ['postgres://host/db?password=s3cret&x=1', 'postgres://host/db?password=***&x=1'],
+    ['redis+sentinel://host/main?sentinelPassword=s3cret', 'redis+sentinel://host/main?sentinelPassword=***'],
   ])('are masked in %s', (text, masked) => {
     expect(maskUrls(text)).toBe(masked)
     expect(maskStoreUrl(text)).toBe(masked)
@@ -78,6 +79,15 @@ describe('passwords in URLs', () => {
   it('are masked in a store URL even when they are not encoded', () => {
     expect(maskStoreUrl('redis://u:a/b@c@host')).toBe('redis://***@host')
   })
+
+  it.each(['left@right', 'left&right', "left'right", 'left/?right'])(
+    'are masked in a parameter with %s',
+    (password) => {
+      const url = `redis+sentinel://host/main?sentinelPassword=${password}&family=4`
+      expect(maskStoreUrl(url)).not.toMatch(/left|right/)
+      expect(hasPassword(url)).toBe(true)
+    },
+  )
 
   it('are not detected in paths', () => {
     expect(maskUrls('https://example.com/@user')).toBe('https://example.com/@user')

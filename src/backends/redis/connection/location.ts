@@ -45,6 +45,13 @@ export function addressOf({ host, port }: Endpoint): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 }
 
+/** Applies `natMap` to an address that a Sentinel has announced. */
+export function translated(announced: Endpoint, { natMap }: DriverOptions): Endpoint {
+  const key = `${announced.host}:${announced.port}`
+  const { host, port } = (typeof natMap === 'function' ? natMap(key) : natMap?.[key]) ?? announced
+  return { host, port }
+}
+
 /** Parses `host:port`, `[::1]:port` and the `::1:port` form that Redis uses. */
 export function endpointOf(address: string): Endpoint {
   const colon = address.lastIndexOf(':')

@@ -5,7 +5,7 @@
 import { HOST_DURABILITIES, type HostDurability } from '../../shared/host-durability.ts'
 import { decodeUrlPart, refuseUrl, splitUrl } from '../../shared/url-parts.ts'
 import { MAXMEMORY_FORMAT, parseMaxmemory, REPLICAS_MAX } from './client-options.ts'
-import type { Endpoint, RedisLocation, Topology } from './location.ts'
+import type { DriverOptions, Endpoint, RedisLocation, Topology } from './location.ts'
 
 const SERVER_PORT = 6379
 const SENTINEL_PORT = 26_379
@@ -37,7 +37,7 @@ export function parseRedisUrl(url: string): RedisLocation {
   const { topology, isTls } = scheme
   const { userinfo, hosts, path, query } = splitUrl(url.slice(url.indexOf('://') + 3))
   const { name, database } = readPath(topology, path.replace(/(?<=.)\/$/, ''))
-  const { servername, family, ...parameters } = readQuery(query, isTls)
+  const { servername, family, sentinelLogin, ...parameters } = readQuery(query, topology, isTls)
   const tls = servername === undefined ? {} : { servername }
   if (topology === 'single' && hosts.includes(','))
     throw refuseUrl('several hosts need redis+cluster:// or redis+sentinel://')
@@ -51,6 +51,7 @@ export function parseRedisUrl(url: string): RedisLocation {
       ...(family === undefined ? {} : { family }),
       ...(isTls && topology === 'sentinel' ? { sentinelTLS: {}, enableTLSForSentinelMode: true } : {}),
       ...(name === undefined ? {} : { name }),
+      ...sentinelLogin,
     },
     ...parameters,
   }
@@ -98,9 +99,10 @@ interface Parameters
   > {
   readonly servername: string | undefined
   readonly family: number | undefined
+  readonly sentinelLogin: DriverOptions
 }
 
-function readQuery(query: string, isTls: boolean): Parameters {
+function readQuery(query: string, topology: Topology, isTls: boolean): Parameters {
   const parameters = new URLSearchParams(query)
   const validNames = [
     'waitReplicas',
@@ -110,8 +112,13 @@ function readQuery(query: string, isTls: boolean): Parameters {
     ...(isTls ? ['ca', 'servername'] : []),
     'maxmemory',
     'archiveLargeJobs',
+    ...(topology === 'sentinel' ? ['sentinelUsername', 'sentinelPassword'] : []),
   ]
+  let followsPassword = false
   for (const name of parameters.keys()) {
+    if (!validNames.includes(name) && followsPassword)
+      throw refuseUrl(`unknown parameter after sentinelPassword; write '&' as %26, or use ${validNames.join(', ')}`)
+    followsPassword ||= name === 'sentinelPassword'
     // Text that does not look like a parameter may be part of a password, so the error must not quote it.
     if (!validNames.includes(name) && (!/^\w{1,40}$/.test(name) || query.includes('@')))
       throw refuseUrl("invalid query parameters; write a '?' in the user or password as %3F")
@@ -137,7 +144,17 @@ function readQuery(query: string, isTls: boolean): Parameters {
     ...(durability === null ? {} : { durability }),
     servername: nonEmptyParameter(parameters, 'servername', 'the host name in the certificate'),
     family: family === null ? undefined : Number(family),
+    sentinelLogin: readSentinelLogin(query),
   }
+}
+
+/** Decodes the values like the user and password before the `@`, so that a `+` does not become a space. */
+function readSentinelLogin(query: string): DriverOptions {
+  const [sentinelUsername, sentinelPassword] = ['sentinelUsername', 'sentinelPassword'].map((name) =>
+    decodeUrlPart(new RegExp(`(?:^|&)${name}=([^&]*)`).exec(query)?.[1] ?? '', name),
+  )
+  if (sentinelUsername && !sentinelPassword) throw refuseUrl('sentinelUsername needs a sentinelPassword')
+  return { ...(sentinelUsername && { sentinelUsername }), ...(sentinelPassword && { sentinelPassword }) }
 }
 
 const isHostDurability = (word: string): word is HostDurability =>

@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { inspect } from 'node:util'
 import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { Redis, type RedisOptions } from 'ioredis'
 import { afterEach, describe, expect, it, vi } from 'vitest'
@@ -244,6 +245,112 @@ describe('Sentinels that disagree', () => {
     sentinel.reset()
     await old.kill()
     await expectStoredOn(next, hf)
+  })
+})
+
+describe('Sentinels that the URL does not list', () => {
+  const ID = 'a'.repeat(40)
+  const idOf = async (sentinel: RedisServer) => String(await sentinel.command('SENTINEL', 'MYID'))
+
+  /** The listed Sentinel is behind, and knows the address of one that has seen a failover. */
+  async function startPair(reportedId?: string) {
+    const [old, next] = await Promise.all([stage.server(), stage.server()])
+    const current = await sentinelAfterFailover(old, next)
+    const unlisted = await stage.proxy(current)
+    // Otherwise the listed Sentinel would use the proxy too, and would tell the other one its own address.
+    unlisted.set('refuse')
+    const config = [`sentinel known-sentinel main 127.0.0.1 ${unlisted.port} ${reportedId ?? (await idOf(current))}`]
+    const server = await sentinelOf(old, 0, { config })
+    const listed = await stage.proxy(server)
+    const hf = await stage.client(urlOf([listed]))
+    return { old, next, server, listed, unlisted, hf }
+  }
+
+  it('lead the client to the new primary after the only listed one has died', async () => {
+    const group = await RedisSentinels.start()
+    stage.defer(() => group.stop())
+    const [listed] = group.sentinels as [RedisServer]
+    const hf = await stage.client(urlOf([listed], group.name))
+    await listed.kill()
+    const { promoted } = await group.failover('kill')
+    await expectStoredOn(promoted, hf)
+  })
+
+  it('make the client leave a primary that still works', async () => {
+    const { old, next, server, unlisted, hf } = await startPair()
+    await expectStoredOn(old, hf)
+    await server.kill()
+    unlisted.set('pass')
+    await expectEventually(() => connectionsTo(old)).toEqual([])
+    await expectStoredOn(next, hf)
+  })
+
+  it('are not asked while a listed one answers', async () => {
+    const { old, server, listed, unlisted, hf } = await startPair()
+    await server.command('SENTINEL', 'RESET', 'main')
+    unlisted.set('pass')
+    await isAskedAgain(listed, 'replies')
+    expect(unlisted.counters.accepted).toBe(0)
+    listed.set('refuse')
+    listed.reset()
+    await expectEventually(() => connectionsTo(old)).toEqual([])
+    listed.set('pass')
+    await isAskedAgain(listed, 'replies')
+    await expectEventually(() => unlisted.connections).toBe(0)
+    await hf.enqueue(task, 'works')
+  })
+
+  it('are ignored if another Sentinel has taken over their address', async () => {
+    const { old, next, server, unlisted, hf } = await startPair(ID)
+    await server.kill()
+    unlisted.set('pass')
+    await isAskedAgain(unlisted, 'accepted')
+    await expectStoredOn(old, hf)
+    expect(await connectionsTo(next)).toEqual([])
+  })
+})
+
+describe('a Sentinel with a password', () => {
+  const urlWith = (sentinel: RedisServer, query = '') =>
+    `redis+sentinel://:open-sesame@127.0.0.1:${sentinel.port}/main${query}`
+  async function startWith(options: RedisServerOptions) {
+    const primary = await stage.server({ password: 'open-sesame' })
+    return { primary, sentinel: await sentinelOf(primary, 0, options) }
+  }
+
+  it("accepts the primary's login from the URL", async () => {
+    const { primary, sentinel } = await startWith({ password: 'open-sesame' })
+    await expectStoredOn(primary, await stage.client(urlWith(sentinel)))
+  })
+
+  it('accepts sentinelPassword', async () => {
+    const { primary, sentinel } = await startWith({ password: 'a+b&c' })
+    await expectStoredOn(primary, await stage.client(urlWith(sentinel, '?sentinelPassword=a+b%26c')))
+  })
+
+  it('accepts sentinelUsername, and denies nothing to a user with the permissions of the manual', async () => {
+    const manual = readFileSync(new URL('../../../../docs/operations/redis.md', import.meta.url), 'utf8')
+    const permissions = manual.match(/\+sentinel\|[\w-]+/g)?.join(' ')
+    const config = [`sentinel known-sentinel main 127.0.0.1 ${await freePort()} ${'a'.repeat(40)}`]
+    const primary = await stage.server({ password: 'open-sesame' })
+    const sentinel = await sentinelOf(primary, 1, { password: 'admin', users: [`app on >own ${permissions}`], config })
+    await expectStoredOn(primary, await stage.client(urlWith(sentinel, '?sentinelUsername=app&sentinelPassword=own')))
+    expect(await sentinel.command('ACL', 'LOG')).toEqual([])
+  })
+
+  it.each(['', '?sentinelPassword=wrong-sesame'])('rejects the login in "%s" without repeating it', async (query) => {
+    const { sentinel } = await startWith({ password: 'other' })
+    const error = await rejection(connect(urlWith(sentinel, query), { callDeadline: '1s' }))
+    expect(error).toMatchObject({ message: expect.stringMatching(/WRONGPASS.*sentinelPassword/) })
+    expect(inspect(error, { depth: null })).not.toContain('sesame')
+  })
+
+  it("does not get the primary's password in plain text if the primary uses TLS", async () => {
+    const { sentinel } = await startWith({ password: 'open-sesame' })
+    const sentinels = [{ host: '127.0.0.1', port: sentinel.port }]
+    const options = { sentinels, password: 'open-sesame', tls: {}, enableTLSForSentinelMode: true, lazyConnect: true }
+    const error = await rejection(connect(new Redis({ name: 'main', ...options }), { callDeadline: '1s' }))
+    expect(error).toMatchObject({ message: expect.stringContaining('NOAUTH') })
   })
 })
 

@@ -17,7 +17,7 @@ export interface Answer extends Endpoint {
   readonly servers?: readonly string[]
 }
 
-/** The last answer of each configured Sentinel, or null if it did not answer. */
+/** The last answer of each Sentinel that the client asks, or null if it did not answer. */
 export type Answers = readonly (Answer | null)[]
 
 /** The state of the client's connection to the current primary. `failed` means that the last attempt to open it failed. */
@@ -25,7 +25,7 @@ export type ConnectionState = 'open' | 'lost' | 'failed'
 
 export const isSameAddress = (one: Endpoint, other: Endpoint): boolean => addressOf(one) === addressOf(other)
 
-/** True if more than half of the configured Sentinels name this server. */
+/** True if more than half of those Sentinels name this server. */
 export const hasMajority = (server: Endpoint, answers: Answers): boolean =>
   answers.filter((answer) => answer !== null && isSameAddress(answer, server)).length * 2 > answers.length
 

@@ -10,10 +10,11 @@ import type { TimerHandle } from '../../../../core/clock.ts'
 import { HoldfastError } from '../../../../core/errors.ts'
 import { isError } from '../../../../core/values/type-checks.ts'
 import { cannotConnect } from '../errors.ts'
-import { addressOf, type RedisLocation } from '../location.ts'
+import { addressOf, type Endpoint, type RedisLocation, translated } from '../location.ts'
 import type { Locator, Target, Wiring } from '../wiring.ts'
 import { type Answer, type ConnectionState, choosePrimary, hasMajority, isSameAddress } from './choose-primary.ts'
 import { Sentinel } from './sentinel.ts'
+import { UnlistedSentinels } from './unlisted-sentinels.ts'
 
 /** How often each Sentinel is asked. The requests to different Sentinels are spread over this interval. */
 const POLL_MS = 1_000
@@ -24,18 +25,19 @@ const CHECK_SHARE = 1 / 4
 /** A single address is often a load balancer, so new connections are the only way to hear the other Sentinels. */
 const SINGLE_ADDRESS_REQUESTS = 5
 
+type Purpose = 'lookUp' | 'confirm'
+
 export class SentinelWatch {
   /** For the connection that runs scripts. It opens only after a check of all Sentinels. */
   readonly checked: Locator
   /** For connections that only receive hints. Their failures do not count against the primary. */
   readonly unchecked: Locator
   private readonly server: string
-  private readonly sentinels: readonly Sentinel[]
-  private readonly answers: (Answer | null)[]
+  private readonly listed: readonly Sentinel[]
+  private readonly unlisted: UnlistedSentinels
   private primary: Answer | null = null
   /** Aborted when the primary is replaced, which ends all connections to it. */
   private replacement = new AbortController()
-  private lastError: unknown
   private askedAt = Number.NEGATIVE_INFINITY
   private check: Promise<void> | null = null
   private timer: TimerHandle = null
@@ -49,8 +51,9 @@ export class SentinelWatch {
     const isPolling = !wiring.isMostlyIdle
     this.server = `${driver.name} (by Sentinel ${endpoints.map(addressOf).join(', ')})`
     const pollsPerConnection = endpoints.length === 1 ? SINGLE_ADDRESS_REQUESTS : Number.POSITIVE_INFINITY
-    this.sentinels = endpoints.map((each) => new Sentinel(each, location, wiring, isPolling ? pollsPerConnection : 1))
-    this.answers = endpoints.map(() => null)
+    const create = (at: Endpoint): Sentinel => new Sentinel(at, location, wiring, isPolling ? pollsPerConnection : 1)
+    this.listed = endpoints.map(create)
+    this.unlisted = new UnlistedSentinels(location, create)
     this.checked = { server: this.server, locate: (failed) => this.lookUp(failed) }
     this.unchecked = { server: this.server, locate: async () => this.target() }
     if (isPolling) this.pollLater(0)
@@ -75,41 +78,55 @@ export class SentinelWatch {
   async close(): Promise<void> {
     this.isClosed = true
     this.wiring.timers.clear(this.timer)
-    await Promise.all(this.sentinels.map((sentinel) => sentinel.close()))
+    await Promise.all(this.all.map((sentinel) => sentinel.close()))
+  }
+
+  private get isAnyListedAnswering(): boolean {
+    return this.listed.some(({ answer }) => answer !== null)
+  }
+
+  private get all(): readonly Sentinel[] {
+    return [...this.listed, ...this.unlisted.all]
+  }
+
+  /** The silent listed Sentinels still count, so that a single unlisted one that is behind is no majority. */
+  private get voters(): readonly Sentinel[] {
+    return this.isAnyListedAnswering ? this.listed : this.all
   }
 
   private async lookUp(failed: Target | undefined): Promise<Target> {
-    if (failed !== undefined) for (const sentinel of this.sentinels) sentinel.disconnect()
+    if (failed !== undefined) for (const sentinel of this.all) sentinel.disconnect()
     await this.askAll('lookUp')
     // A client that reaches no Sentinel may be cut off together with a replaced primary.
-    if (this.answers.every((answer) => answer === null)) throw this.noAnswer()
+    if (this.voters.every(({ answer }) => answer === null)) throw this.noAnswer()
     this.choose(failed?.replaced === this.replacement.signal ? 'failed' : 'lost')
     return this.target()
   }
 
   private noAnswer(): HoldfastError {
-    const reason = isError(this.lastError) ? this.lastError.message : 'none answered in time'
+    const reasons = new Set(this.listed.flatMap(({ error }) => (isError(error) ? error.message : [])))
+    const reason = [...reasons].join('; ') || 'none answered in time'
     return cannotConnect(this.server, new Error(`no Sentinel named the primary (${reason})`))
   }
 
   private target(): Target {
     if (this.primary === null) throw this.noAnswer()
     const { driver, username, password, database, login = () => ({ username, password }) } = this.location
-    const { natMap, keepAlive, tls, enableTLSForSentinelMode } = driver
-    const announced = `${this.primary.host}:${this.primary.port}`
-    const { host, port } = (typeof natMap === 'function' ? natMap(announced) : natMap?.[announced]) ?? this.primary
-    const options = { host, port, keepAlive, ...(enableTLSForSentinelMode ? { tls } : {}) }
+    const { keepAlive, tls, enableTLSForSentinelMode } = driver
+    const options = { ...translated(this.primary, driver), keepAlive, ...(enableTLSForSentinelMode ? { tls } : {}) }
     return { server: this.server, login, database, driver: options, replaced: this.replacement.signal }
   }
 
   private pollLater(index: number): void {
     const { timers, clock } = this.wiring
     const poll = (): void => {
-      if (this.checkIfStale() === null) void this.ask(index)
+      const unlisted = index === 0 && !this.isAnyListedAnswering ? this.unlisted.all : []
+      if (this.checkIfStale() === null)
+        for (const sentinel of [...this.listed.slice(index, index + 1), ...unlisted]) void this.ask(sentinel)
       this.askedAt = clock.monotonic()
-      this.pollLater((index + 1) % this.sentinels.length)
+      this.pollLater((index + 1) % this.listed.length)
     }
-    this.timer = timers.set(poll, POLL_MS / this.sentinels.length, true)
+    this.timer = timers.set(poll, POLL_MS / this.listed.length, true)
   }
 
   /** Returns the check that is in flight, if there is one. */
@@ -122,50 +139,54 @@ export class SentinelWatch {
     return check
   }
 
+  private async askAll(purpose: Purpose): Promise<void> {
+    await this.askEach(this.listed, purpose)
+    if (!this.isAnyListedAnswering) await this.askEach(this.unlisted.all, purpose)
+  }
+
   /**
    * Resolves when a majority has confirmed the primary, when every request has ended, or after a short wait. A
    * confirmation does not wait for Sentinels whose last request failed, because they would delay every call after a pause.
    */
-  private askAll(purpose: 'lookUp' | 'confirm'): Promise<void> {
+  private askEach(sentinels: readonly Sentinel[], purpose: Purpose): Promise<void> {
     const { timers, clock, callTimeoutMs } = this.wiring
     this.askedAt = clock.monotonic()
     return new Promise((resolve) => {
       // After a blocked event loop, the timer fires before the answers that arrived in time are read.
       const timer = timers.set(() => timers.defer(resolve), callTimeoutMs * CHECK_SHARE)
-      const received: (Answer | null)[] = this.sentinels.map(() => null)
-      const awaited = new Set([...received.keys()].filter((index) => purpose === 'lookUp' || this.answers[index]))
-      const isUrgent = purpose === 'lookUp' && this.answers.every((answer) => answer === null)
+      const received: (Answer | null)[] = sentinels.map(() => null)
+      const awaited = new Set(sentinels.filter(({ error }) => purpose === 'lookUp' || error === undefined))
+      const isUrgent = purpose === 'lookUp' && this.voters.every(({ answer }) => answer === null)
       const resolveIfDone = (): void => {
         const primary = this.primary ?? choosePrimary(null, received, 'lost')
         if (awaited.size > 0 && (primary === null || !hasMajority(primary, received))) return
         timers.clear(timer)
         resolve()
       }
-      for (const index of received.keys())
-        void this.ask(index, isUrgent).then((answer) => {
+      for (const [index, sentinel] of sentinels.entries())
+        void this.ask(sentinel, isUrgent).then((answer) => {
           received[index] = answer
-          awaited.delete(index)
+          awaited.delete(sentinel)
           resolveIfDone()
         })
       resolveIfDone()
     })
   }
 
-  private async ask(index: number, isUrgent = false): Promise<Answer | null> {
-    const sentinel = this.sentinels[index]
-    if (sentinel === undefined || (sentinel.isPaused && !isUrgent)) return null
-    const answer = await sentinel.ask(this.primary?.epoch ?? 0).catch((error: unknown) => {
-      this.lastError = error
-    })
-    this.answers[index] = answer ?? null
+  private async ask(sentinel: Sentinel, isUrgent = false): Promise<Answer | null> {
+    if (sentinel.isPaused && !isUrgent) return null
+    const answer = await sentinel.ask(this.primary?.epoch ?? 0)
+    if (this.isAnyListedAnswering) this.unlisted.standDown()
     // @guard sentinel-follows-failover
     if (this.primary !== null) this.choose('open')
-    return answer ?? null
+    return answer
   }
 
   private choose(state: ConnectionState): void {
-    const { primary: previous, replacement } = this
-    this.primary = choosePrimary(previous, this.answers, state)
+    const { primary: previous, replacement, voters } = this
+    const answers = voters.map(({ answer }) => answer)
+    this.primary = choosePrimary(previous, answers, state)
+    if (this.primary !== null && !this.isClosed) this.unlisted.learnFrom(voters, this.primary)
     if (previous === null || this.primary === null || isSameAddress(previous, this.primary)) return
     this.replacement = new AbortController()
     replacement.abort()

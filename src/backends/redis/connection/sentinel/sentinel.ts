@@ -1,18 +1,36 @@
 /** Asks one Sentinel for the primary. The connection is opened on demand. */
 import { HoldfastError } from '../../../../core/errors.ts'
 import { isLookupPending } from '../../../shared/host-lookup.ts'
+import type { ReadLogin } from '../../../shared/login.ts'
 import { Connection } from '../connection.ts'
 import { closed, replyWordOf } from '../errors.ts'
 import { addressOf, type Endpoint, type RedisLocation } from '../location.ts'
 import type { RedisReply } from '../servers.ts'
-import type { Target, Wiring } from '../wiring.ts'
+import { type Target, targetOf, type Wiring } from '../wiring.ts'
 import { type Answer, NO_EPOCH } from './choose-primary.ts'
 
 /** The pauses after a name server did not answer. Each such lookup blocks the application's own for many seconds. */
 const LOOKUP_PAUSE_MS = 30_000
 const LOOKUP_PAUSE_MAX_MS = 600_000
+/** The other Sentinels are read this often, and whenever their number changes. */
+const PEERS_MS = 30_000
+
+/** A Sentinel that another one has reported. */
+export interface Peer extends Endpoint {
+  readonly id: string
+}
 
 export class Sentinel {
+  /** Null unless the last request has succeeded. */
+  answer: Answer | null = null
+  /** The reason why the last request has failed. */
+  error: unknown
+  /** The other Sentinels of the primary that this one can reach. Empty if its user may not list them. */
+  peers: readonly Peer[] = []
+  private peersRead = { at: Number.NEGATIVE_INFINITY, count: '0' }
+  /** The primary's login, until the Sentinel has asked for a login and has none of its own. */
+  private fallbackLogin: ReadLogin | undefined
+  private login: ReadLogin
   private readonly target: Target
   private readonly primaryName: string
   private connection: Connection | undefined
@@ -25,17 +43,22 @@ export class Sentinel {
   private isClosed = false
 
   constructor(
-    private readonly endpoint: Endpoint,
-    { driver }: RedisLocation,
+    private readonly endpoint: Endpoint | Peer,
+    location: RedisLocation,
     private readonly wiring: Wiring,
     private readonly requestsPerConnection: number,
   ) {
+    const { driver } = location
     const { sentinelUsername: username, sentinelPassword: password, sentinelTLS: tls, family } = driver
     this.primaryName = driver.name ?? ''
+    this.login = () => ({ username, password })
+    // A password that reaches the primary only over TLS must not be sent in plain text.
+    const isLessSecure = driver.enableTLSForSentinelMode && tls === undefined
+    if (!username && !password && !isLessSecure) this.fallbackLogin = targetOf(location).login
     this.target = {
       server: addressOf(endpoint),
-      driver: { ...endpoint, tls, family },
-      login: () => ({ username, password }),
+      driver: { host: endpoint.host, port: endpoint.port, tls, family },
+      login: () => this.login(),
       database: 0,
     }
   }
@@ -45,8 +68,25 @@ export class Sentinel {
     return this.wiring.clock.monotonic() < this.pausedUntil
   }
 
-  /** Rejects if the Sentinel does not answer in time, or does not know the primary. */
-  async ask(knownEpoch: number): Promise<Answer> {
+  /** Returns null if the Sentinel does not answer in time, or does not know the primary. */
+  async ask(knownEpoch: number): Promise<Answer | null> {
+    try {
+      this.answer = await this.request(knownEpoch)
+      this.error = undefined
+    } catch (error) {
+      if (replyWordOf(error) === 'NOAUTH' && this.fallbackLogin !== undefined) {
+        this.login = this.fallbackLogin
+        this.fallbackLogin = undefined
+        this.connection?.drop()
+        return this.ask(knownEpoch)
+      }
+      this.answer = null
+      this.error = this.withOwnAdvice(error)
+    }
+    return this.answer
+  }
+
+  private async request(knownEpoch: number): Promise<Answer> {
     this.requestsInFlight += 1
     try {
       const connection = await this.connect()
@@ -60,20 +100,33 @@ export class Sentinel {
         connection.send('SENTINEL', ['GET-MASTER-ADDR-BY-NAME', this.primaryName]),
       ])
       if (!Array.isArray(address)) throw new Error(`${this.target.server} monitors no primary with this name`)
+      // The address of a Sentinel that has gone can be given to the Sentinel of another deployment.
+      if ('id' in this.endpoint && id?.toString() !== this.endpoint.id) throw new Error('it is another Sentinel now')
       const fields = readFields(state)
+      await this.readPeers(connection, fields.get('num-other-sentinels') ?? '0')
       const answer = { ...answerOf(String(address[0]), String(address[1]), fields), sentinelId: id?.toString() }
       if (answer.epoch <= knownEpoch) return answer
       // Until a failover has ended, the old primary is in the reply of MASTER. It is then among the replicas.
       const replicas = await connection.send('SENTINEL', ['REPLICAS', this.primaryName]).catch(nullIfRefused)
       const servers = [fields, ...(Array.isArray(replicas) ? replicas.map(readFields) : [])]
-      return { ...answer, servers: servers.map(addressIn) }
+      return { ...answer, servers: servers.map(endpointIn).map(addressOf) }
     } catch (error) {
       this.requestsLeft = 0
-      throw this.withoutAdvice(error)
+      throw error
     } finally {
       this.requestsInFlight -= 1
       if (this.requestsLeft <= 0) this.disconnect()
     }
+  }
+
+  private async readPeers(connection: Connection, count: string): Promise<void> {
+    const at = this.wiring.clock.monotonic()
+    if (count === '0' || (count === this.peersRead.count && at - this.peersRead.at < PEERS_MS)) return
+    const reply = await connection.send('SENTINEL', ['SENTINELS', this.primaryName]).catch(nullIfRefused)
+    this.peersRead = { at, count }
+    this.peers = (Array.isArray(reply) ? reply.map(readFields) : [])
+      .filter((fields) => !fields.get('flags')?.includes('s_down'))
+      .map((fields) => ({ ...endpointIn(fields), id: fields.get('runid') ?? '' }))
   }
 
   /** Closes the connection once it is idle. Behind a load balancer, the next one can reach a better Sentinel. */
@@ -118,9 +171,11 @@ export class Sentinel {
   }
 
   /** The advice for an error reply is about the primary's URL, so it would mislead. */
-  private withoutAdvice(error: unknown): unknown {
-    const isReply = error instanceof HoldfastError && replyWordOf(error) !== undefined
-    return isReply ? new Error(`${this.target.server} replied ${error.details.said}`) : error
+  private withOwnAdvice(error: unknown): unknown {
+    const word = replyWordOf(error)
+    if (!(error instanceof HoldfastError) || word === undefined) return error
+    const advice = word === 'NOAUTH' || word === 'WRONGPASS' ? '; check sentinelUsername and sentinelPassword' : ''
+    return new Error(`${this.target.server} replied ${error.details.said}${advice}`)
   }
 }
 
@@ -139,8 +194,10 @@ function healthOf(state: ReadonlyMap<string, string>): Answer['health'] {
   return isPrimary && state.get('runid') ? 'up' : 'unknown'
 }
 
-const addressIn = (fields: ReadonlyMap<string, string>): string =>
-  addressOf({ host: fields.get('ip') ?? '', port: Number(fields.get('port')) })
+const endpointIn = (fields: ReadonlyMap<string, string>): Endpoint => ({
+  host: fields.get('ip') ?? '',
+  port: Number(fields.get('port')),
+})
 
 function readFields(reply: RedisReply): ReadonlyMap<string, string> {
   const words = Array.isArray(reply) ? reply.map(String) : []

@@ -78,7 +78,18 @@ describe('a URL', () => {
     })
   })
 
+  test('for Sentinels can have their login', () => {
+    const { driver, password } = parseRedisUrl('redis+sentinel://:p@s/main?sentinelUsername=u&sentinelPassword=a+%26@=')
+    expect(driver).toEqual({ name: 'main', sentinelUsername: 'u', sentinelPassword: 'a+&@=' })
+    expect(password).toBe('p')
+  })
+
   test.each([
+    'redis://h?sentinelPassword=secret',
+    'redis+sentinel://h/main?sentinelUsername=secret',
+    'redis+sentinel://h/main?sentinelPassword=secret%',
+    'redis+sentinel://h/main?sentinelPassword=top&secret',
+    'redis+sentinel://h/main?sentinelPassword=secret&sentinelPassword=secret',
     'http://secret@h',
     'redis:h',
     'redis://',
