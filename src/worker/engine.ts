@@ -109,8 +109,8 @@ export interface Engine extends ActorServices {
   readonly dependencyResolver: DependencyResolver
   readonly lateHooks: LateHookService
   readonly subJobs: AttemptEnvironment['subJobs']
-  /** Resumes each caller whose sub-jobs have finished or are missing. Yields after each page of jobs. */
-  readonly advanceGroups: () => AsyncIterable<void>
+  /** Resumes each caller whose sub-jobs have finished or are missing. Yields the callers' count for each page of jobs. */
+  readonly advanceGroups: () => AsyncIterator<number>
   readonly callbackUrls: AttemptEnvironment['callbackUrls']
   readonly eventService: AttemptEnvironment['eventService']
   readonly parents: AttemptEnvironment['parents']

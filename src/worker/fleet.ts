@@ -37,7 +37,11 @@ export class Fleet {
     this.profile = digestOf(queues.toSorted(), handlers.types.toSorted(), handlers.handledBy().queueTypes)
     this.membership = new Membership(engine, id)
     // A one-shot worker may be frozen as soon as it has finished, so it must not keep a task from other workers.
-    this.locks = new TaskLocks(isOneShot ? {} : this.#rules())
+    // The check of callers can wait for a takeover, and many one-shot workers must not run it at once.
+    this.locks = new TaskLocks({
+      ...(!isOneShot && this.#rules()),
+      ...(engine.backend.hasServer && { callers: { scope: '', isEligible: () => true } }),
+    })
   }
 
   /** The other claiming workers with the same queues and job types, as of the last heartbeat. */
@@ -92,7 +96,6 @@ export class Fleet {
     })
     const shared = [service, access, retention, [...retention.queues]]
     const typeRules = [...rulesOf([published])]
-    const changesAtStart = backend.serverChanges
     return {
       // With short leases, a takeover would be slower than the promised recovery, so every worker reaps.
       ...(!this.#hasShortLeases && { reap: { ...ruleOf('reap', shared, this.settings.reapMs), hasStandby: true } }),
@@ -103,8 +106,6 @@ export class Fleet {
       poll: { scope: this.profile, isEligible: isClaiming },
       clock: { scope: '', isEligible: () => true },
       backlog: { scope: '', isEligible: () => true },
-      // A worker that has started after a failover does not know that a check is due.
-      callers: { scope: '', isEligible: () => backend.serverChanges !== changesAtStart },
     }
   }
 }

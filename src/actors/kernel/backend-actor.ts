@@ -154,6 +154,11 @@ export class BackendActor {
     this.acks = this.ackMerger()
   }
 
+  /** Only a server can lose some writes and still accept later ones, as in a failover. */
+  get hasServer(): boolean {
+    return this.backend.serverChanges !== undefined
+  }
+
   /** The number of failovers and restarts that this client has seen. */
   get serverChanges(): number {
     return this.backend.serverChanges?.() ?? 0

@@ -38,7 +38,7 @@ export function withCodec(backend: Backend, codec: Codec, warn: Warn): Backend {
     subscribe: (queues, listener, onCancel) => backend.subscribe(queues, listener, onCancel),
     onJobsFinished: (...args) => backend.onJobsFinished(...args),
     onChange: (listener) => backend.onChange(listener),
-    serverChanges: () => backend.serverChanges?.() ?? 0,
+    ...(backend.serverChanges && { serverChanges: backend.serverChanges.bind(backend) }),
     keepLeases: (terms) => backend.keepLeases(terms),
     close: () => backend.close(),
   }

@@ -21,8 +21,8 @@ export interface SubJobs {
   readonly tree: SubJobTree
   /** Signals the caller that the group has finished. */
   readonly resumeCaller: (group: Group) => Promise<unknown>
-  /** Checks every group that a caller is waiting for, one page of jobs at a time. */
-  readonly advanceGroups: () => AsyncIterable<void>
+  /** Checks every group that a caller is waiting for, one page of jobs at a time. Yields the number of callers. */
+  readonly advanceGroups: () => AsyncIterator<number>
 }
 
 export function createSubJobs(context: SubJobsContext): SubJobs {
@@ -43,9 +43,9 @@ export function createSubJobs(context: SubJobsContext): SubJobs {
     tree,
     resumeCaller: (group) => store.resumeCaller(group, undefined),
     async *advanceGroups() {
-      for await (const page of waitingGroups(context.backend)) {
-        await Promise.all(page.map((group) => groups.advance(group)))
-        yield
+      for await (const callers of waitingGroups(context.backend)) {
+        await Promise.all(callers.flat().map((group) => groups.advance(group)))
+        yield callers.length
       }
     },
   }

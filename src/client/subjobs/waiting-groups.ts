@@ -42,22 +42,22 @@ function readCalls(job: StoredJob, checkpoints: readonly StoredCheckpoint[]): Op
   }
 }
 
-async function checkCaller(job: StoredJob, backend: BackendActor): Promise<readonly Group[]> {
+async function checkCaller(job: StoredJob, backend: BackendActor): Promise<OpenCalls> {
   const { id, leaseEpoch } = job
   const { groups, hasLostCall } = readCalls(job, await readSteps(id, backend))
   // The next run repeats the call. With `releasedBy`, a sleep beside the call does not end early.
   if (hasLostCall && leaseEpoch !== null) await backend.ask('job.promote', { ids: [id], releasedBy: [leaseEpoch] })
-  return groups
+  return { groups, hasLostCall }
 }
 
-/** Yields the groups for one page of jobs at a time. */
-export async function* waitingGroups(backend: BackendActor): AsyncGenerator<readonly Group[]> {
+/** Yields the groups of each caller, for one page of jobs at a time. A caller whose call was lost may have none. */
+export async function* waitingGroups(backend: BackendActor): AsyncGenerator<readonly (readonly Group[])[]> {
   const query = { queue: null, type: null, states: CALLER_STATES, limit: PAGE_SIZE }
   let cursor: string | null = null
   do {
     const page: Reply<'job.list'> = await backend.ask('job.list', { ...query, cursor })
-    const groups = await Promise.all(page.jobs.filter(mayWaitForSubJobs).map((job) => checkCaller(job, backend)))
-    yield groups.flat()
+    const calls = await Promise.all(page.jobs.filter(mayWaitForSubJobs).map((job) => checkCaller(job, backend)))
+    yield calls.flatMap(({ groups, hasLostCall }) => (groups.length > 0 || hasLostCall ? [groups] : []))
     cursor = page.cursor
   } while (cursor !== null)
 }

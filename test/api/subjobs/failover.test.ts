@@ -35,9 +35,12 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
     serverChanges: () => (faults.isLosing ? 0 : 1),
   }))
   const run = async <T>(work: Promise<T>): Promise<T> => settledAt(world, work).then(() => work)
+  const startWorkers = (count: number) =>
+    run(Promise.all(Array.from({ length: count }, () => client.worker({ handlers }))))
+  const workers = await startWorkers(3)
+  // The check that follows the start of the workers must not find the caller.
+  await world.run(world.time + 30_000)
   const { id } = await run(client.enqueue(whole, null))
-  const first = await run(client.worker({ handlers }))
-  for (let count = 0; count < 2; count += 1) await run(client.worker({ handlers }))
   await world.run(world.time + 60_000)
   expect((await run(client.get(id)))?.state).toBe('scheduled')
 
@@ -49,10 +52,18 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
   }
   /** The new worker never sees the old server. It starts right after the first one stops, and so gets its locks. */
   async function replaceFirstWorkerDuringFailover() {
-    await run(first.stop())
+    await run(Promise.resolve(workers[0]?.stop()))
     faults.isLosing = false
     await run(client.worker({ handlers }))
   }
+  /** No worker sees the server change. */
+  async function cutPower() {
+    await run(Promise.all(workers.map((worker) => worker.stop())))
+    faults.isLosing = false
+  }
+  const wait = (ms: number) => world.run(world.time + ms)
+  const runUntilEmpty = () => run(client.runUntilEmpty({ handlers }))
+  const caller = () => run(client.get(id))
   const resume = () => run(client.replay(id, { resume: true }).then((replay) => client.result(replay.id)))
   const addBacklog = (count: number) =>
     run(Promise.all(Array.from({ length: count }, () => client.enqueue('unhandled', null, { queue: 'backlog' }))))
@@ -61,7 +72,16 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
     await world.run(world.time + 60_000)
     faults.unreadableId = caller.id
   }
-  return { failOver, replaceFirstWorkerDuringFailover, resume, addBacklog, addUnreadableCaller, faults }
+  const afterPowerCut = { cutPower, startWorkers, wait, runUntilEmpty, caller }
+  return {
+    ...afterPowerCut,
+    failOver,
+    replaceFirstWorkerDuringFailover,
+    resume,
+    addBacklog,
+    addUnreadableCaller,
+    faults,
+  }
 }
 
 const isSignal = (type: string): boolean => type === 'job.signal'
@@ -158,4 +178,71 @@ it('leaves most of the time of a slow store to the workers', async () => {
   // Each of the 21 pages takes a second, so a check without pauses would read them all in this minute.
   expect(faults.lists - before).toBeGreaterThan(1)
   expect(faults.lists - before).toBeLessThan(6)
+})
+
+it('resumes a caller after a power cut, in a process that lives for a second', async () => {
+  const { cutPower, startWorkers, wait, caller } = await callerOnLosingStore(isSignal)
+  await cutPower()
+  await startWorkers(1)
+  await wait(1_000)
+  expect(await caller()).toMatchObject({ state: 'completed', output: [10, 20] })
+})
+
+it('resumes a caller after a power cut, within one call of runUntilEmpty', async () => {
+  const { cutPower, runUntilEmpty, caller, faults } = await callerOnLosingStore(isSignal)
+  await cutPower()
+  faults.listMs = 100
+  expect(await runUntilEmpty()).toBe(1)
+  expect(await caller()).toMatchObject({ state: 'completed', output: [10, 20] })
+})
+
+it('does not keep runUntilEmpty waiting for the check of a large backlog', async () => {
+  const { cutPower, runUntilEmpty, addBacklog, faults } = await callerOnLosingStore(isSignal)
+  await addBacklog(2_000)
+  await cutPower()
+  Object.assign(faults, { lists: 0, listMs: 100 })
+  await runUntilEmpty()
+  expect(faults.lists).toBe(3)
+})
+
+it('reads as much for fifty new workers as for one', async () => {
+  async function listsOf(count: number): Promise<number> {
+    const { cutPower, startWorkers, wait, addBacklog, caller, faults } = await callerOnLosingStore(isSignal)
+    await addBacklog(1_000)
+    await cutPower()
+    Object.assign(faults, { lists: 0, listMs: 50 })
+    await startWorkers(count)
+    await wait(120_000)
+    expect(await caller()).toMatchObject({ state: 'completed' })
+    return faults.lists
+  }
+  // Each of the two checks has at most 11 pages.
+  expect(await listsOf(1)).toBeLessThanOrEqual(22)
+  expect(await listsOf(50)).toBeLessThanOrEqual(22)
+})
+
+it('checks once for a new worker that is alone, and again later if another worker may still store a call', async () => {
+  const { cutPower, startWorkers, wait, faults } = await callerOnLosingStore(isSignal)
+  await cutPower()
+  faults.lists = 0
+  const alone = await startWorkers(1)
+  await wait(60_000)
+  expect(faults.lists).toBe(1)
+  await startWorkers(1)
+  void alone[0]?.stop()
+  await wait(60_000)
+  expect(faults.lists).toBe(3)
+})
+
+it('does not check the callers on a store without a server', async () => {
+  let lists = 0
+  const { world, client } = virtualClient((store) => ({
+    call(type, request) {
+      if (type === 'job.list') lists += 1
+      return store.call(type, request)
+    },
+  }))
+  await settledAt(world, client.worker({ handlers }))
+  await world.run(world.time + 30_000)
+  expect(lists).toBe(0)
 })

@@ -827,6 +827,12 @@ export const MUTANTS = [
     test: 'waits again for the sub-jobs whose completions a failover has lost',
   },
   {
+    guard: 'worker-start-checks-callers',
+    change: 'drop',
+    file: 'test/api/subjobs/failover.test.ts',
+    test: 'resumes a caller after a power cut, in a process that lives for a second',
+  },
+  {
     guard: 'redis-output-ignores-resent-chunk',
     change: 'true',
     file: 'test/contract/live-output/suites.test.ts',
