@@ -79,8 +79,16 @@ export interface RecordWrite {
   readonly values: Readonly<Record<string, TransactionValue>>
   /** Set if the checkpoint's value must be encoded with the client's codec. */
   readonly needsCodec?: true
-  /** Statements to run before the step's function, so that the server ends the transaction if this host vanishes. */
-  readonly keepAlive?: readonly string[]
+  readonly settings?: StepSettings
+}
+
+/** Statements to run before a step's function, so that its transaction ends if this process vanishes or gives up. */
+export interface StepSettings {
+  /** Lets the reaper find and end the session. */
+  readonly name: string
+  readonly connectionCheck: readonly string[]
+  /** These are left out if the step's connection has better settings of its own. */
+  readonly keepAlive: readonly string[]
 }
 
 /** The part of a backend that writes through a caller's transaction. It does not use the backend's own connections. */

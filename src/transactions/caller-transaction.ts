@@ -30,12 +30,22 @@ export interface AsynchronousTransaction {
   execute(text: string, values: TransactionValue[]): TransactionRows | PromiseLike<TransactionRows>
   /** Set if `execute` still runs a statement after the transaction has ended, which then commits on its own. */
   readonly canOutliveTransaction?: boolean
+  /**
+   * Set if the reaper must not close the connection. A later statement of the transaction would throw an uncaught
+   * error, or commit by itself on the pool's next connection.
+   */
+  readonly mustKeepConnection?: boolean
   /** Set if the library accepts a statement while another is pending, and runs them in order. */
   readonly isPipelined?: boolean
   /** Set if `execute` accepts several statements in one text, provided that it has no parameters. */
   readonly acceptsScripts?: boolean
   /** Calls `listener` once after commit or rollback. Absent if the library does not report that. */
   readonly onEnd?: (listener: () => void) => void
+  /**
+   * Keeps a lost connection from ending the process, until the returned function is called. Statements still fail.
+   * Absent if the library listens by itself, or hides its client.
+   */
+  readonly listenForErrors?: () => () => void
 }
 
 /**

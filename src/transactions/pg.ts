@@ -30,7 +30,18 @@ export function adaptPg(value: unknown): CallerTransaction | null {
     probe: () => (isKnownOpen() ? null : oneAtATime(value as object, probeIfNeeded)),
     execute: (text, values) => oneAtATime(value as object, () => execute(text, values)),
     onEnd: (listener) => onEnd(value as object, listener),
+    listenForErrors: () => listenForErrors(value),
   }
+}
+
+const ignoreError = (): void => {}
+
+/** A pool does not listen on a client that is checked out. A client gets at most one listener. */
+function listenForErrors(client: unknown): () => void {
+  const stop = (): void => void methodOf(client, 'removeListener')?.('error', ignoreError)
+  stop()
+  methodOf(client, 'on')?.('error', ignoreError)
+  return stop
 }
 
 /** The end of Holdfast's last query on each client, while that query is pending. */

@@ -14,6 +14,7 @@ export function adaptPostgresJs(value: unknown): CallerTransaction | null {
     dialect: 'postgres',
     isSynchronous: false,
     canOutliveTransaction: true,
+    mustKeepConnection: true,
     isPipelined: true,
     acceptsScripts: true,
     requireOpen: () => {},

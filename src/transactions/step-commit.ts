@@ -12,6 +12,7 @@ import {
   driverErrorOf,
   type RecordWrite,
   runSteps,
+  type StepSettings,
   type TransactionSteps,
   type TransactionValue,
 } from '../backends/transactional.ts'
@@ -33,7 +34,7 @@ import {
   type SynchronousTransaction,
 } from './caller-transaction.ts'
 import { recogniseTransaction } from './recognise.ts'
-import { setKeepAlive } from './step-keep-alive.ts'
+import { applySettings } from './step-settings.ts'
 
 /** The data needed to write the checkpoint. It is plain data because it is sent to threads. */
 export interface CommitOrder {
@@ -81,20 +82,22 @@ export async function commitStep(parts: CommitParts): Promise<void> {
     throw misuse('transaction', order.name, refuse(`no function to open a transaction is configured: ${advice}`))
   }
   const codec = order.write.needsCodec ? requireCodec(parts) : null
-  let { keepAlive = [] } = order.write
+  let { settings } = order.write
   for (let tries = 1; ; ) {
-    const commit = new StepCommit(parts, codec, keepAlive)
+    const commit = new StepCommit(parts, codec, settings)
     try {
       await open((transaction) => commit.work(transaction) as never)
-      if (!commit.isKeepAliveRefused) return
+      // After a failure the listener stays, because a lost connection can report a second error later.
+      commit.stopListening?.()
+      if (!commit.isSettingRefused) return
     } catch (error) {
       const isRetried = tries < TRIES_MAX && CONFLICT_CODES.has(driverErrorOf(error).code)
-      if (!isRetried && !commit.isKeepAliveRefused) throw error
+      if (!isRetried && !commit.isSettingRefused) throw error
     } finally {
       commit.hasEnded = true
     }
     // A savepoint could not contain the refusal, because `postgres` fails a transaction in which any statement failed.
-    if (commit.isKeepAliveRefused) keepAlive = []
+    if (commit.isSettingRefused) settings = undefined
     else tries += 1
   }
 }
@@ -110,15 +113,16 @@ class StepCommit {
   /** Once this is true, any further write would be outside the transaction. */
   hasEnded = false
   /** If true, the step's function has not been called, and needs a new transaction. */
-  isKeepAliveRefused = false
+  isSettingRefused = false
+  stopListening: (() => void) | undefined
   readonly #parts: CommitParts
   readonly #codec: Codec | null
-  readonly #keepAlive: readonly string[]
+  readonly #settings: StepSettings | undefined
   readonly #startedAt: number
 
-  constructor(parts: CommitParts, codec: Codec | null, keepAlive: readonly string[]) {
+  constructor(parts: CommitParts, codec: Codec | null, settings: StepSettings | undefined) {
     this.#codec = codec
-    this.#keepAlive = keepAlive
+    this.#settings = settings
     this.#parts = parts
     this.#startedAt = parts.clock.monotonic()
   }
@@ -155,8 +159,9 @@ class StepCommit {
 
   async #runAsync(caller: AsynchronousTransaction, call: () => unknown): Promise<void> {
     const { order, askNumber } = this.#parts
+    this.stopListening = caller.listenForErrors?.()
     await caller.probe()
-    if (this.#keepAlive.length > 0) await this.#setKeepAlive(caller)
+    if (this.#settings !== undefined) await this.#applySettings(caller, this.#settings)
     const plain = this.#encode(await call())
     const uploading = this.#parts.upload?.(plain)
     const value = uploading == null ? this.#wrap(plain) : await uploading
@@ -166,11 +171,11 @@ class StepCommit {
     await awaitSteps(this.#write(order.number ?? (await askNumber()), value), caller.execute)
   }
 
-  async #setKeepAlive(caller: AsynchronousTransaction): Promise<void> {
+  async #applySettings(caller: AsynchronousTransaction, settings: StepSettings): Promise<void> {
     try {
-      await setKeepAlive(caller, this.#parts.open as OpenTransaction, this.#keepAlive)
+      await applySettings(caller, this.#parts.open as OpenTransaction, settings)
     } catch (error) {
-      this.isKeepAliveRefused = true
+      this.isSettingRefused = true
       throw error
     }
     this.#requireOpen(caller)

@@ -16,6 +16,7 @@ import { ALL_FEATURES, type Capabilities } from '../capabilities.ts'
 import type { LeaseTerms } from '../lease/lease-policy.ts'
 import type { Mover } from '../mover.ts'
 import {
+  type LeaseRef,
   type LockWait,
   type MessageType,
   type Reply,
@@ -32,8 +33,10 @@ import { pruneChunks } from '../sql/live-output/chunks.ts'
 import { inspectTimes } from '../sql/maintenance/clock.ts'
 import { change, type Plan, read } from '../sql/plan.ts'
 import { unlessLocked } from '../sql/skip-locked.ts'
+import type { StepSettings } from '../transactional.ts'
 import { openedInTime, wiringOf } from './connection/connect.ts'
 import type { OnRequest, PostgresDatabase } from './connection/database.ts'
+import { STEP_CONNECTION_CHECK, stepKeepAlive } from './connection/keep-alive.ts'
 import { type PostgresLocation, serverOf } from './connection/location.ts'
 import { checkPool } from './connection/pool-check.ts'
 import { durabilityOf } from './connection/server-facts.ts'
@@ -45,6 +48,7 @@ import { DeferredReleases, demandWithDeferred } from './jobs/deferred-releases.t
 import { runEnqueue } from './jobs/enqueue/enqueue.ts'
 import { type Leases, openLeases } from './jobs/lease/open-leases.ts'
 import { renewLeases } from './jobs/lease/renew.ts'
+import { StepSessions } from './jobs/lease/step-sessions.ts'
 import { lockHolders } from './jobs/lock-holders.ts'
 import { runUpdates } from './jobs/update.ts'
 import { indexKeys } from './limits/keys/index-keys.ts'
@@ -89,6 +93,7 @@ interface BackendParts extends Notifications {
   readonly schemaVersion: number
   readonly transactional: PostgresTransactional
   readonly deferred: DeferredReleases
+  readonly stepSessions: StepSessions
   readonly maintenance: Maintenance
   readonly options: PostgresBackendOptions
   readonly leases: Leases | null
@@ -200,11 +205,16 @@ export class PostgresBackend implements Backend {
       const callbacks = { notify, notifyLater, notifyPublished, releaseDeferred }
       // Behind a pooler, the server would probe the pooler and not this host.
       const isSessionPooled = location.kind === 'url' && location.target.isSessionPooled === true
-      const needsKeepAlive = (): boolean => !isSessionPooled && db.facts.needsStepKeepAlive
-      const transactional = new PostgresTransactional({ statements, mark, server, needsKeepAlive, ...callbacks })
       const { schema } = location
+      const stepSessions = new StepSessions({ runner, clock, warn, schema, mark })
+      const settingsOfStep = (lease: LeaseRef, leaseMs: number): StepSettings => ({
+        name: stepSessions.nameSession(lease),
+        connectionCheck: db.facts.needsConnectionCheck ? [STEP_CONNECTION_CHECK] : [],
+        keepAlive: !isSessionPooled && db.facts.needsStepKeepAlive ? stepKeepAlive(leaseMs) : [],
+      })
+      const transactional = new PostgresTransactional({ statements, mark, server, settingsOfStep, ...callbacks })
       const leases = openLeases(location, { ns, isPooled: db.facts.isPooled }, options)
-      const services = { ...notifications, transactional, deferred, maintenance, options, leases }
+      const services = { ...notifications, transactional, deferred, stepSessions, maintenance, options, leases }
       const backend: PostgresBackend = new PostgresBackend({ db, runner, schema, schemaVersion: version, ...services })
       return backend
     } catch (error) {
@@ -226,6 +236,9 @@ export class PostgresBackend implements Backend {
 
   /** Executes a request, then notifies the workers and clients that may be waiting for its effects. */
   private async runAndNotify<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
+    // The first call of a reaper's run has no decisions.
+    if (type === 'lease.reap' && (request as Request<'lease.reap'>).decisions.length === 0)
+      await this.parts.stepSessions.endAbandoned()
     if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deferred.release()
     const enqueueStartedAt = type === 'job.enqueue' ? this.parts.options.clock.monotonic() : undefined
     const early = type === 'job.enqueue' ? this.earlyNotifications.begin(request as Request<'job.enqueue'>) : undefined

@@ -17,6 +17,7 @@ import {
   firstValue,
   parsePublished,
   type RecordWrite,
+  type StepSettings,
   type TransactionalEnqueue,
   type TransactionalEvent,
   type TransactionalPublished,
@@ -26,7 +27,6 @@ import {
 } from '../transactional.ts'
 import type { Database } from './connection/database.ts'
 import { classifyError } from './connection/errors.ts'
-import { stepKeepAlive } from './connection/keep-alive.ts'
 import type { Placement } from './notify/owner-wake.ts'
 import { inSchema, type Statement, type Statements, valuesFor } from './statement.ts'
 
@@ -36,8 +36,7 @@ export interface PostgresTransactionalOptions {
   readonly mark: string
   /** The server's name in messages. */
   readonly server: string
-  /** Whether a step's transaction must set the server's keep-alives. */
-  readonly needsKeepAlive: () => boolean
+  readonly settingsOfStep: (lease: LeaseRef, leaseMs: number) => StepSettings
   /** Wakes an idle worker in this process or another. */
   readonly notify: (queue: string, jobs?: readonly Placement[]) => void
   /** Tells the workers of a job that is not due soon. */
@@ -78,14 +77,14 @@ export class PostgresTransactional implements TransactionalEnqueue {
 
   /** Returns the statement that checks the lease and stores a step checkpoint in the application's transaction. */
   recordWrite({ id, token }: LeaseRef, leaseMs: number): RecordWrite {
-    const { statements, mark, needsKeepAlive } = this.options
+    const { statements, mark, settingsOfStep } = this.options
     const statement = statements.get('step_add_in_transaction')
     const names = ['mark', ...statement.args.map(({ name }) => name)]
     return {
       dialect: this.dialect,
       statements: [{ text: this.textOf(statement, false), names }],
       values: { mark, id, token },
-      ...(needsKeepAlive() && { keepAlive: stepKeepAlive(leaseMs) }),
+      settings: settingsOfStep({ id, token }, leaseMs),
     }
   }
 

@@ -1,14 +1,8 @@
 /** Starts the servers of one target of `npm run test:servers`, configured as the documentation recommends. */
-import { chown, readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
-import { retryUntil } from '../../support/event.ts'
-import { freePort } from '../../support/servers/free-port.ts'
-import { SUPERUSER, serverAccount } from '../../support/servers/postgres-cluster.ts'
+import { startPgBouncer } from '../../support/servers/pgbouncer.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { RedisCluster } from '../../support/servers/redis-cluster.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
-import { launchLocally, ServerFolder } from '../../support/servers/server-process.ts'
-import { findService } from '../../support/servers/services.ts'
 import type { Stage } from '../../support/stage.ts'
 import { redisUser } from './documented-grants.ts'
 import { NAMESPACE_PREFIX } from './features.suite.ts'
@@ -57,30 +51,8 @@ async function postgres(stage: Stage): Promise<PostgresDeployment> {
 }
 
 async function pgBouncer(stage: Stage, mode: 'transaction' | 'session'): Promise<PostgresDeployment> {
-  const { program } = await findService('pgbouncer')
   const { server, version } = await postgres(stage)
-  const [folder, port] = await Promise.all([ServerFolder.make('pgbouncer'), freePort()])
-  stage.defer(() => folder.remove())
-  const [config, logPath] = [join(folder.path, 'pgbouncer.ini'), join(folder.path, 'log')]
-  const lines = [
-    '[databases]',
-    `postgres = host=127.0.0.1 port=${server.port} user=${SUPERUSER}`,
-    '[pgbouncer]',
-    'listen_addr = 127.0.0.1',
-    `listen_port = ${port}`,
-    'unix_socket_dir =',
-    'auth_type = any',
-    `pool_mode = ${mode}`,
-    // Hands each transaction another server connection, which exposes any reliance on session state.
-    'server_round_robin = 1',
-  ]
-  await writeFile(config, `${lines.join('\n')}\n`)
-  // PgBouncer refuses to run as root.
-  const account = await serverAccount()
-  await chown(folder.path, account.uid, account.gid)
-  await launchLocally({ program, args: [config], folder, logPath, env: {}, account })
-  const started = async () => /process up: (PgBouncer [\d.]+)/.exec(await readFile(logPath, 'utf8'))?.[1]
-  const pooler = await retryUntil(started, 'PgBouncer starts')
+  const { port, version: pooler } = await startPgBouncer(stage, server, mode)
   return {
     url: server.urlOf({ port, parameters: { pooler: mode } }),
     version: `${version} behind ${pooler} (${mode} pooling)`,

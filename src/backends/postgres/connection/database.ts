@@ -36,6 +36,8 @@ export interface DatabaseFacts extends ServerFacts {
   readonly needsSendTimeout: boolean
   /** Whether a transactional step must set keep-alives: the operator has set none, and no pooler has been detected. */
   readonly needsStepKeepAlive: boolean
+  /** Whether a transactional step must make the server check for a closed connection during its statements. */
+  readonly needsConnectionCheck: boolean
   /** The position of the current server among the hosts of the URL. */
   readonly endpointIndex: number
   /** The number of retries after a conflict. */
@@ -146,12 +148,13 @@ export class PostgresDatabase implements Database {
   }
 
   get facts(): DatabaseFacts {
-    const { facts, changeCount, needsSendTimeout, hasConfiguredKeepAlive } = this.serverWatch
+    const { facts, changeCount, needsSendTimeout, needsConnectionCheck, hasConfiguredKeepAlive } = this.serverWatch
     return {
       ...facts,
       server: this.source.server,
       isPooled: this.isPooled,
       needsSendTimeout,
+      needsConnectionCheck,
       needsStepKeepAlive: !hasConfiguredKeepAlive && !this.isPooled && !this.areSettingsIgnored,
       endpointIndex: this.source.endpointIndex,
       repeats: this.repeats,

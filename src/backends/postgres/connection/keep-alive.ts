@@ -42,3 +42,15 @@ export function stepKeepAlive(leaseMs: number): readonly string[] {
     `SET LOCAL tcp_keepalives_count = ${count}`,
   ]
 }
+
+/**
+ * A session that runs a statement, or waits for a lock, does not notice that its client has closed the connection. Each
+ * timeout on the client's side would leave such a session behind. The check needs PostgreSQL 14, where only Linux
+ * accepts it. This expression is true if the server has the setting, and the operator has not turned it on.
+ */
+export const needsConnectionCheck = (mayCheckSupport: boolean): string =>
+  mayCheckSupport
+    ? "current_setting('client_connection_check_interval', true) = '0' AND version() LIKE '%linux%'"
+    : 'false'
+
+export const STEP_CONNECTION_CHECK = 'SET LOCAL client_connection_check_interval = 1000'

@@ -4,7 +4,12 @@
 import type { Capabilities } from '../../capabilities.ts'
 import { unsupported } from '../../shared/connection-errors.ts'
 import type { HostDurability } from '../../shared/host-durability.ts'
-import { HAS_CONFIGURED_KEEP_ALIVE, OWN_HAS_CONFIGURED_KEEP_ALIVE, SET_SESSION_KEEP_ALIVE } from './keep-alive.ts'
+import {
+  HAS_CONFIGURED_KEEP_ALIVE,
+  needsConnectionCheck,
+  OWN_HAS_CONFIGURED_KEEP_ALIVE,
+  SET_SESSION_KEEP_ALIVE,
+} from './keep-alive.ts'
 import { HAS_CONFIGURED_SEND_TIMEOUT, setSendTimeout, supportsSendTimeout } from './send-timeout.ts'
 
 export interface ServerFacts {
@@ -28,6 +33,7 @@ export interface ServerReport {
   /** Whether the session has received Holdfast's settings, so that no other client shares it. */
   readonly isOwnSession: boolean
   readonly supportsSendTimeout: boolean
+  readonly needsConnectionCheck: boolean
   /** Whether an operator has set the send timeout. Undefined if the report did not read `pg_settings`. */
   readonly hasConfiguredSendTimeout: boolean | undefined
   /** The same for any of the server's keep-alive settings. */
@@ -104,6 +110,7 @@ export const SESSION_CHECK = `has_configured_send_timeout, has_configured_keep_a
 export const reportQueries = (sessionSql: string | null, mayCheckSupport: boolean): readonly string[] =>
   [REPORT, SHORT_REPORT]
     .map((report) => `${report}, ${supportsSendTimeout(mayCheckSupport)} AS supports_send_timeout`)
+    .map((report) => `${report}, ${needsConnectionCheck(mayCheckSupport)} AS needs_connection_check`)
     .flatMap((report) => (sessionSql === null ? [report] : [`${report}, ${sessionSql}`, report]))
 
 /** Parses the row of a report. Non-text columns are already decoded by `exchange.ts`. */
@@ -115,6 +122,7 @@ export function readReport(row: unknown): ServerReport {
     isStandby: fields.is_standby === true,
     isOwnSession: fields.is_own_session === true,
     supportsSendTimeout: fields.supports_send_timeout === true,
+    needsConnectionCheck: fields.needs_connection_check === true,
     hasConfiguredSendTimeout: fields.has_configured_send_timeout as boolean | undefined,
     hasConfiguredKeepAlive: fields.has_configured_keep_alive as boolean | undefined,
     identity: ['system_id', 'timeline', 'started_at', 'statistics_since'].map(text).join(' '),

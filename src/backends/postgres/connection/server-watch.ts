@@ -72,6 +72,10 @@ export class ServerWatch {
     return this.report?.supportsSendTimeout === true && !this.hasOwnSessions && !this.hasConfiguredSendTimeout
   }
 
+  get needsConnectionCheck(): boolean {
+    return this.report?.needsConnectionCheck === true
+  }
+
   get hasConfiguredKeepAlive(): boolean {
     return this.isKeepAliveConfigured
   }

@@ -1,23 +1,14 @@
 /** Tests the keep-alives of a transactional step with every supported library. */
-import { drizzle } from 'drizzle-orm/node-postgres'
-import { defineJob, type Holdfast, handle, type WorkerOptions } from 'holdfast'
-import createKnex from 'knex'
-import { Kysely, PostgresDialect } from 'kysely'
-import { Pool } from 'pg'
-import postgres from 'postgres'
+import { defineJob, type Holdfast, handle } from 'holdfast'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { firstValue } from '#dist/src/backends/transactional.js'
-import { recogniseTransaction } from '#dist/src/transactions/recognise.js'
 import { KEEP_ALIVE } from '../../../support/postgres/keep-alive.ts'
 import { startRelay } from '../../../support/postgres/relay.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { startSessionPooler } from '../../../support/servers/session-pooler.ts'
 import { Stage } from '../../../support/stage.ts'
-import { prismaOnPostgres } from '../../../support/transactional/prisma-client.ts'
+import { ask, type Opener, openersOn } from './postgres-openers.ts'
 
 // Guarantees: P17.
-
-type Opener = NonNullable<WorkerOptions['transaction']>
 
 let server: PostgresServer
 const stage = new Stage()
@@ -31,64 +22,7 @@ beforeAll(async () => {
 afterEach(() => stage.clear())
 afterAll(() => server.stop())
 
-function poolAt(connectionString: string): Pool {
-  const pool = new Pool({ connectionString, max: 1 })
-  stage.defer(() => pool.end())
-  return pool
-}
-
-function onPg(url: string, toTransaction = (client: { query: Pool['query'] }): unknown => client): Opener {
-  const pool = poolAt(url)
-  return async (work) => {
-    const client = await pool.connect()
-    try {
-      await client.query('BEGIN')
-      await work(toTransaction(client) as never)
-      await client.query('COMMIT')
-    } catch (error) {
-      await client.query('ROLLBACK')
-      throw error
-    } finally {
-      client.release()
-    }
-  }
-}
-
-/** Each library has one connection, and sends nothing between BEGIN and the step. */
-const LIBRARIES: Readonly<Record<string, (url: string) => Opener>> = {
-  pg: onPg,
-  postgres: (url) => {
-    const sql = postgres(url, { max: 1 })
-    stage.defer(() => sql.end())
-    return (work) => sql.begin(work)
-  },
-  Knex: (connection) => {
-    const db = createKnex({ client: 'pg', connection, pool: { min: 0, max: 1 } })
-    stage.defer(() => db.destroy())
-    return (work) => db.transaction(work)
-  },
-  Kysely: (url) => {
-    const db = new Kysely({ dialect: new PostgresDialect({ pool: poolAt(url) }) })
-    return (work) => db.transaction().execute(work)
-  },
-  Drizzle: (url) => {
-    const db = drizzle(poolAt(url))
-    return (work) => db.transaction(work)
-  },
-  Prisma: (url) => {
-    const db = prismaOnPostgres(url)
-    stage.defer(() => db.$disconnect())
-    return (work) => db.$transaction(work)
-  },
-  'a custom handle': (url) =>
-    onPg(url, (client) => ({
-      dialect: 'postgres',
-      execute: async (text: string, values: unknown[]) => (await client.query(text, values)).rows,
-    })),
-}
-
-const ask = async (transaction: unknown, text: string): Promise<unknown> =>
-  firstValue(await recogniseTransaction(transaction).execute(text, []))
+const { poolAt, onPg, libraries } = openersOn(stage)
 
 interface Step {
   readonly hf?: Holdfast
@@ -109,7 +43,7 @@ async function runStep(transaction: Opener, step: Step = {}): Promise<unknown> {
 
 const THIRTY_SECONDS = 'count=11 idle=3 interval=3'
 
-describe.each(Object.entries(LIBRARIES))('a step with %s', (_, openAt) => {
+describe.each(Object.entries(libraries))('a step with %s', (_, openAt) => {
   it('has keep-alives, which end with its transaction', async () => {
     const transaction = openAt(server.url)
     expect(await runStep(transaction)).toBe(THIRTY_SECONDS)

@@ -1,27 +1,39 @@
 /**
- * Sends the keep-alives of a transactional step. The step's connection can have settings that the store's connections
+ * Sends the settings of a transactional step. The step's connection can have keep-alives that the store's connections
  * lack, and keeps its own if Holdfast's would make them worse. SHOW reads them, because it takes no snapshot.
  */
-import { firstValue } from '../backends/transactional.ts'
+import { firstValue, type StepSettings } from '../backends/transactional.ts'
 import { type AsynchronousTransaction, memberOf, type OpenTransaction, rowsOf } from './caller-transaction.ts'
 
 /** The settings that the first connection of each opener had. */
 const settingsByOpener = new WeakMap<OpenTransaction, Map<string, number>>()
 
-export async function setKeepAlive(
+export async function applySettings(
   caller: AsynchronousTransaction,
   open: OpenTransaction,
-  statements: readonly string[],
+  { name, connectionCheck, keepAlive }: StepSettings,
 ): Promise<void> {
+  const others = caller.mustKeepConnection ? connectionCheck : [name, ...connectionCheck]
+  if (keepAlive.length === 0 || (await hasBetterKeepAlive(caller, open, keepAlive))) {
+    await executeAll(caller, others)
+    return
+  }
+  // This connection may be newer, or have another role. The check travels with the settings, to save a round trip.
+  if (!isPositive(await executeAll(caller, ['SHOW tcp_user_timeout', ...keepAlive, ...others]))) return
+  settingsByOpener.delete(open)
+  const resets = keepAlive.map((text) => text.replace(/=.*/, 'TO DEFAULT'))
+  await executeAll(caller, resets)
+}
+
+async function hasBetterKeepAlive(
+  caller: AsynchronousTransaction,
+  open: OpenTransaction,
+  keepAlive: readonly string[],
+): Promise<boolean> {
   const own = settingsByOpener.get(open) ?? (await readSettings(caller))
   settingsByOpener.set(open, own)
   // With keep-alives, a user timeout would end a live step after a short outage.
-  if (isPositive(own.get('tcp_user_timeout')) || silenceOf(own) < silenceOf(settingsIn(statements))) return
-  // This connection may be newer, or have another role. The check travels with the settings, to save a round trip.
-  if (!isPositive(await executeAll(caller, ['SHOW tcp_user_timeout', ...statements]))) return
-  settingsByOpener.delete(open)
-  const resets = statements.map((text) => text.replace(/=.*/, 'TO DEFAULT'))
-  await executeAll(caller, resets)
+  return isPositive(own.get('tcp_user_timeout')) || silenceOf(own) < silenceOf(settingsIn(keepAlive))
 }
 
 const isPositive = (value: unknown): boolean => Number(value) > 0
