@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as postgres from '#dist/src/backends/postgres/migrate.js'
 import { lastVersion } from '#dist/src/backends/sql/migration.js'
 import * as sqlite from '#dist/src/backends/sqlite/migrate.js'
-import { RELEASES } from '../../../released/releases.mjs'
+import { PREVIOUS, RELEASES } from '../../../released/releases.mjs'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
 import { freshPath } from '../../../support/sqlite/support.ts'
 import { pathOf, postgresSchemaOf } from './store.ts'
@@ -125,6 +125,17 @@ describe('PostgreSQL', () => {
     await upgradedByHand.query((await migrate(upgradedByHand.url, { dryRun: true })).sql ?? '')
     expect(await upgraded.query(CATALOG)).toEqual(newCatalog)
     expect(await upgradedByHand.query(CATALOG)).toEqual(newCatalog)
+  })
+
+  // After a rollback, `migrate --role` of that release grants its functions by name.
+  test('an upgrade drops no function of the previous release', async () => {
+    const { url, query } = await storeOf(PREVIOUS.version)
+    const functions = `SELECT proname, pg_get_function_identity_arguments(oid) FROM pg_proc
+      WHERE pronamespace = 'holdfast'::regnamespace`
+    const before = await query(functions)
+    await migrate(url)
+    expect(before).not.toEqual([])
+    expect(await query(functions)).toEqual(expect.arrayContaining([...before]))
   })
 
   test("an upgrade keeps users' grants, revocations and views, and rewrites no table or index", async () => {
