@@ -1,6 +1,6 @@
 /**
- * Builds an earlier release from its commit, with the dependencies that are installed now. Only those builds need
- * `@jridgewell/sourcemap-codec`. The builds are cached in `node_modules`, so `npm ci` discards them.
+ * Builds an earlier release from its commit, with the dependencies that are installed now. The builds are cached in
+ * `node_modules`, so `npm ci` discards them.
  */
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'

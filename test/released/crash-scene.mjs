@@ -34,7 +34,6 @@ async function workUntilKilled() {
   await hf.stream('orders').consume('billing', ([{ value }]) => (value === 1 ? null : crashPoint()), { batch: 1 })
   // The consumer and the three workers each block once.
   while (blocked < 4) await sleep(20)
-  // Up to 0.7.0, a renewal would move the jobs out of their batch lease, so this worker starts last.
   await work('bulk')
   while (blocked < BULK - BULK_COMPLETED + 4) await sleep(20)
   while ((await hf.list({ queue: 'bulk', state: 'completed' })).jobs.length < BULK_COMPLETED) await sleep(20)

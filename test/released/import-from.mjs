@@ -1,9 +1,7 @@
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
-/** Imports an entry point of any build, such as `ai/ai.js`. Releases up to 1.0.0 have no folder `integrations`. */
+/** Imports an entry point of a build: `index.js`, or a path below `integrations` such as `ai/ai.js`. */
 export function importFrom(dist, path) {
-  const integration = join(dist, 'src/integrations', path)
-  return import(pathToFileURL(existsSync(integration) ? integration : join(dist, 'src', path)).href)
+  return import(pathToFileURL(join(dist, path === 'index.js' ? 'src' : 'src/integrations', path)).href)
 }

@@ -1,4 +1,4 @@
-// The application of `side-by-side.suite.ts`. Earlier builds run it too, so it uses only the API of 0.8.0.
+// The application of `side-by-side.suite.ts`. The previous release runs it too, so it uses only that release's API.
 import { setTimeout } from 'node:timers/promises'
 import { assign, fromPromise, setup } from 'xstate'
 
@@ -29,7 +29,7 @@ export const PARTS = {
  */
 export const BLOCKING_PARTS = {
   ...Object.fromEntries(Object.keys(PARTS).map((kind) => [kind, ['first']])),
-  // The first claim of a burst and a claim of one job take no batch lease, so several later jobs block.
+  // Several jobs block, so that the burst spans more than one claim.
   burst: BURST.filter((_, index) => index >= 50 && index % 10 === 0),
   sleep: [],
   signal: [],

@@ -10,7 +10,7 @@ import { application, BLOCKING_PARTS } from './deploy-app.mjs'
 const [, , url, namespace] = process.argv
 const [ledger, role, name] = args
 const PAUSE_MS = 100
-/** No lease expires on a busy machine, and no renewal moves a job out of its batch lease. */
+/** No lease expires on a busy machine. */
 const WORKER = { lease: '30m', poll: 100, reap: 500 }
 
 const note = (event, fields) => appendFileSync(ledger, `${JSON.stringify({ event, by: name, ...fields })}\n`)
@@ -32,7 +32,6 @@ async function run({ id, kind, isHeld }, part) {
 }
 
 async function work() {
-  // On PostgreSQL, a claim takes no batch lease if workers with different handlers share the queue.
   const workers = [
     await hf.worker({ ...WORKER, handlers: app.handlers, concurrency: 20 }),
     await hf.worker({ ...WORKER, handlers: app.burstHandlers, concurrency: 50 }),

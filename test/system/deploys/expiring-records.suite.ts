@@ -1,5 +1,5 @@
 /**
- * A release from 1.1.0 on and the current build read each other's retention ages and backlog samples. These records
+ * The previous release and the current build read each other's retention ages and backlog samples. These records
  * expire within 30 days, so the recorded stores cannot check them.
  */
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** A release from 0.9.0 on and the current build work side by side on every store, and a rollback needs no restore. */
+/** The previous release and the current build work side by side on every store, and a rollback needs no restore. */
 import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
@@ -34,7 +34,7 @@ export function describeMixedBuilds(version: string): void {
   test('a chat continues with the route of one build and the worker of the other', () =>
     mixedChat(previousDist(), CURRENT_DIST, `sqlite:${join(folder, 'chat.db')}`))
 
-  mixedDecisionSuite(version, previousDist, folder)
+  mixedDecisionSuite(previousDist, folder)
 
   test.each(Object.entries(CHAOS_STORES))('share events and named limits on %s', async (_, openStore) => {
     const store = await openStore()

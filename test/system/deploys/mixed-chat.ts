@@ -7,7 +7,7 @@ import { importFrom } from '../../released/import-from.mjs'
 import { textMessage } from '../../support/ai/chat-app.ts'
 import { approvalOf, expectTranscript, openPage } from '../../support/ai/chat-pages.ts'
 import { finish, hasToolResult, SDKS, toolCall } from '../../support/ai/sdks.ts'
-import { eventually, gate } from '../../support/event.ts'
+import { gate } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 
 const [sdk] = SDKS
@@ -41,13 +41,7 @@ async function openBuild(dist: string, url: string, pay: () => string) {
   }
 }
 
-/** Set `refusesWrites` for a release whose workers cannot apply `chatHistory().write()`. */
-export async function mixedChat(
-  previousDist: string,
-  currentDist: string,
-  url: string,
-  { refusesWrites = false } = {},
-): Promise<void> {
+export async function mixedChat(previousDist: string, currentDist: string, url: string): Promise<void> {
   const pay = vi.fn(() => 'paid')
   const [previous, current] = [await openBuild(previousDist, url, pay), await openBuild(currentDist, url, pay)]
   let { route } = previous
@@ -82,15 +76,8 @@ export async function mixedChat(
   expect([pay.mock.calls.length, calls.filter((name) => name === 'locate').length]).toEqual([2, 6])
 
   await current.history().write({ append: [textMessage('assistant', 'Operator')] })
-  const findWrite = async () => (await current.hf.list()).jobs.find(({ entity }) => entity?.message === 'write')
-  const writeId = String((await findWrite())?.id)
-  if (refusesWrites) {
-    await eventually(async () => !!(await findWrite())?.lastFailure, 'the refusal by the previous release')
-    await worker.stop()
-    await current.hf.retryNow(writeId)
-    await current.work()
-  }
-  await current.hf.result(writeId)
+  const write = (await current.hf.list()).jobs.find(({ entity }) => entity?.message === 'write')
+  await current.hf.result(String(write?.id))
   route = previous.route
   await page.resumeStream()
   await expectTurn('Operator')

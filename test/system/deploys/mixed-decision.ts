@@ -53,8 +53,6 @@ async function openBuild(dist: string, { url, namespace, effects, suspends, reac
   const toolAt = (point: Point, effect: string) => ({
     inputSchema,
     execute: () => Promise.resolve(reach(point)).then(() => effects.push(effect)),
-    // With this option, release 1.0.0 stores a follow-up that repeats the call.
-    toModelOutput: () => ({ type: 'text' as const, value: effect }),
   })
   const tools = { refund: toolAt('during the refund', 'paid'), mail: toolAt('during the next tool', 'mailed') }
   const chat = build.defineChat<UIMessage>('support', { retry: retry.immediate(2) })
@@ -93,10 +91,7 @@ async function openBuild(dist: string, { url, namespace, effects, suspends, reac
 /** The builds divide an answer into messages differently. */
 const partsOf = (chat: { messages: UIMessage[] }): string => transcriptOf(chat).replaceAll(' / ', ' ')
 
-export function mixedDecisionSuite(version: string, previousDist: () => string, folder: string): void {
-  /** Releases before 1.1.0 neither stream the answer to an approval nor keep its unfinished text. */
-  const hasPartialAnswer = !/^(0|1\.0)\./.test(version)
-
+export function mixedDecisionSuite(previousDist: () => string, folder: string): void {
   async function openBuilds(options: Pick<Scene, 'suspends'> = {}) {
     const effects: string[] = []
     const scene = { ...options, url: `sqlite:${join(folder, `${randomUUID()}.db`)}`, effects, reach: vi.fn() }
@@ -182,8 +177,7 @@ export function mixedDecisionSuite(version: string, previousDist: () => string, 
     await expectTranscript(page, 'Hi / output-available / When? / Soon / output-available Do', 'streaming')
     await worker.stop({ deadline: 0 })
     await previous.work()
-    if (hasPartialAnswer) await eventually(() => timesAt('during the text') === 2, 'the second attempt')
-    else await expectTranscript(page, 'Hi / output-available / When? / Soon / ')
+    await eventually(() => timesAt('during the text') === 2, 'the second attempt')
     written.open()
     await expectTranscript(page, 'Hi / output-available / When? / Soon / output-available Done')
     expect(onError).not.toHaveBeenCalled()
@@ -198,9 +192,6 @@ export function mixedDecisionSuite(version: string, previousDist: () => string, 
     await current.approve()
     await eventually(() => page.status === 'error', 'the failure')
     await page.sendMessage({ text: 'When?' })
-    await expectTranscript(
-      page,
-      `Hi / output-available output-available${hasPartialAnswer ? ' Do' : ''} / When? / Soon`,
-    )
+    await expectTranscript(page, 'Hi / output-available output-available Do / When? / Soon')
   })
 }

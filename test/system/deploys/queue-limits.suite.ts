@@ -1,7 +1,6 @@
 /**
- * A release from 1.0.0 on and the current build must read each other's state of a limited or fair queue on every store.
- * On PostgreSQL, 1.0.0 applies the limits in TypeScript and later builds in server functions, so both must also take
- * the same lock. The tests send claims directly, because either of two workers could get every job.
+ * The previous release and the current build must read each other's state of a limited or fair queue on every store,
+ * and take the same lock. The tests send claims directly, because either of two workers could get every job.
  */
 import { join } from 'node:path'
 import type * as holdfast from 'holdfast'

@@ -1,5 +1,5 @@
 /**
- * Deploys the current build over an earlier release and rolls it back, on each store and under continuous load. The
+ * Deploys the current build over the previous release and rolls it back, on each store and under continuous load. The
  * two builds must work side by side, and the rollback must need no restore.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
