@@ -4,7 +4,7 @@
 //   (no flag)  lint, type checks and the set `core`, with a tenth of the seeds
 //   --stores   the sets `conformance`, `stores` and `processes`, with a tenth of the seeds and one store per chaos file
 //   --all      with --stores: every set, so every suite on every store, with a tenth of the seeds
-//   --release  every set with all seeds, the planted bugs and the network faults
+//   --release  every set with all seeds, the planted bugs, the network faults and the compatibility gate
 //   --part=X   with --release: one of RELEASE_PARTS
 //   --explore  all randomised tests, from a random seed
 //
@@ -46,6 +46,7 @@ const RELEASE_PARTS = {
   slow: { stages: [['release']] },
   planted: { scripts: [['test/tools/mutants/run.mjs']] },
   network: { scripts: [[NETWORK], [NETWORK, '--planted']] },
+  compatibility: { scripts: [['scripts/test-compatibility.mjs']] },
 }
 const ofAllParts = (field) => Object.values(RELEASE_PARTS).flatMap((part) => part[field] ?? [])
 /** The stages run in order, and the sets of one stage run at the same time. */

@@ -26,6 +26,7 @@ jobs:
           - { part: core, node: 22 }
           - { part: core, node: 24 }
           - { part: stores, node: 20 }
+          - { part: compatibility, node: 20 }
           - { part: servers, node: 20 }
           - { part: runtimes, node: 20 }
     steps:

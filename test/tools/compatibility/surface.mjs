@@ -1,14 +1,15 @@
-// Lists the names in a build that programs, scripts and dashboards depend on, and compares two such lists.
+// Lists the names in a build that programs, scripts and dashboards depend on.
 import { readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { Module } from '../../../scripts/api-reference/declarations.mjs'
-import { publicNames } from '../../released/names.mjs'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 
 const isPublic = ({ key, computed, accessibility }) =>
   key !== undefined && !computed && key.type !== 'PrivateIdentifier' && accessibility !== 'private'
+
+const hasDeprecatedTag = (node, module) => module.docOf(node).includes('@deprecated')
 
 /** Returns the members of a class, interface or object type, including the inherited ones. */
 function membersOf(node, module, visited = new Set()) {
@@ -16,7 +17,9 @@ function membersOf(node, module, visited = new Set()) {
   visited.add(node)
   const named = node.type === 'Identifier' ? module.find(node.name) : undefined
   if (named !== undefined) return named.nodes.flatMap((each) => membersOf(each, named.module, visited))
-  const own = (node.body?.body ?? node.members ?? []).filter(isPublic).map(({ key }) => key.name ?? key.value)
+  const own = (node.body?.body ?? node.members ?? [])
+    .filter(isPublic)
+    .map((member) => ({ name: member.key.name ?? member.key.value, isDeprecated: hasDeprecatedTag(member, module) }))
   const base = node.typeName ?? node.expression
   // A generic type from elsewhere, such as `Readonly` or `Omit`, is taken to have the members of its first argument.
   const argument = base !== undefined && module.find(base.name) === undefined ? node.typeArguments?.params[0] : null
@@ -38,41 +41,62 @@ export function declaredNames(path) {
   return module.exportedNames().flatMap((name) => {
     const declaration = module.find(name)
     const members = declaration?.nodes.flatMap((node) => membersOf(node, declaration.module)) ?? []
-    return [name, ...members.map((member) => `${name}.${member}`)]
+    const isDeprecated = declaration?.nodes.every((node) => hasDeprecatedTag(node, declaration.module)) ?? false
+    return [
+      { name, isDeprecated },
+      ...members.map((member) => ({
+        name: `${name}.${member.name}`,
+        isDeprecated: isDeprecated || member.isDeprecated,
+      })),
+    ]
   })
 }
 
+/** Returns the commands of a CLI, and each of their flags after its command. */
+async function commandsOf(dispatch) {
+  const help = async (...words) => {
+    let text = ''
+    const stdout = { write: (chunk) => (text += chunk) }
+    await dispatch(['help', ...words, '--json'], { env: {}, stdout, stderr: process.stderr })
+    return JSON.parse(text)
+  }
+  const names = []
+  for (const { name } of (await help()).commands)
+    names.push(name, ...(await help(name)).flags.map((flag) => `${name} ${flag}`))
+  return names
+}
+
 /**
- * Returns one line for each name, such as `route GET queues`.
+ * Returns each name, such as `route GET queues`, and whether the build itself calls it deprecated.
  * @param {string} folder Contains `package.json` and `dist`.
+ * @returns {Promise<Map<string, { isDeprecated: boolean }>>}
  */
 export async function surfaceOf(folder) {
   const load = (path) => import(pathToFileURL(join(folder, path)).href)
   const { exports, bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
-  const lines = []
-  const add = (kind, names) => lines.push(...names.map((name) => `${kind} ${name}`))
+  const surface = new Map()
+  const add = (kind, names, isDeprecated = false) => {
+    // A member can have several declarations, such as overloads. It is deprecated only if all of them are.
+    for (const key of names.map((name) => `${kind} ${name}`))
+      if (surface.get(key)?.isDeprecated !== false) surface.set(key, { isDeprecated })
+  }
 
   add('program', Object.keys(bin))
   for (const [subpath, { types, default: code }] of Object.entries(exports)) {
     const entry = `holdfast${subpath.slice(1)}`
     add('entry point', [entry])
     if (types === undefined) continue
-    add(`value of ${entry}:`, Object.keys(await load(code)))
-    add(`declaration of ${entry}:`, declaredNames(join(folder, types)))
+    const values = await load(code)
+    for (const { name, isDeprecated } of declaredNames(join(folder, types))) {
+      add(`declaration of ${entry}:`, [name], isDeprecated)
+      if (name in values) add(`value of ${entry}:`, [name], isDeprecated)
+    }
   }
 
-  const { dispatch } = await load('dist/src/cli/dispatch.js')
-  const help = async (...words) => {
-    let text = ''
-    const stdout = { write: (chunk) => (text += chunk) }
-    await dispatch(['help', ...words, '--json'], { env: {}, stdout, stderr: process.stderr })
-    return text
-  }
-  const exported = await load(exports['.'].default)
-  const { errorCodes, states, commands } = await publicNames({ exported, declarations: '', help })
-  add('error code', errorCodes)
-  add('job state', states)
-  add('command', commands)
+  const { ERROR_CODES, JOB_STATES } = await load(exports['.'].default)
+  add('error code', Object.keys(ERROR_CODES))
+  add('job state', JOB_STATES)
+  add('command', await commandsOf((await load('dist/src/cli/dispatch.js')).dispatch))
 
   const { createRoutes } = await load('dist/src/dashboard/server/server.js')
   // The routes read their data source only when they handle a request. A client cannot see the name of a parameter.
@@ -80,13 +104,7 @@ export async function surfaceOf(folder) {
   add('route', routes)
 
   const { METRICS } = await load('dist/src/observe/metrics/metric-list.js')
-  for (const [name, { type, labels }] of Object.entries(METRICS))
-    add(type, [name, ...labels.map((label) => `${name}{${label}}`)])
-  return [...new Set(lines)]
-}
-
-/** @param {readonly string[]} released @param {readonly string[]} current */
-export function vanishedNames(released, current) {
-  const remaining = new Set(current)
-  return released.filter((name) => !remaining.has(name))
+  for (const [name, { type, labels, help }] of Object.entries(METRICS))
+    add(type, [name, ...labels.map((label) => `${name}{${label}}`)], help.startsWith('Deprecated'))
+  return surface
 }
