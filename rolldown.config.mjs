@@ -46,6 +46,7 @@ const WITHOUT_CLIENT = Object.entries({
   entry: ['src/holdfast-worker.js', 'workers/parent-watch.js', 'workers/program-watch.js'],
   stores: [
     'workers/lease-keeper.js',
+    'workers/sqlite-process.js',
     'workers/sqlite-store.js',
     'src/backends/redis/jobs/renewer.js',
     'src/backends/postgres/jobs/lease/renewer.js',

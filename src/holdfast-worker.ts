@@ -13,6 +13,7 @@ const ENTRY_POINTS: Readonly<Record<WorkerRole, () => Promise<object>>> = {
   'lease-keeper': () => importWithoutPool(() => import('../workers/lease-keeper.ts')),
   'parent-watch': () => import('../workers/parent-watch.ts'),
   'program-watch': () => import('../workers/program-watch.ts'),
+  'sqlite-process': () => importWithoutPool(() => import('../workers/sqlite-process.ts')),
   'sqlite-store': () => importWithoutPool(() => import('../workers/sqlite-store.ts')),
 }
 

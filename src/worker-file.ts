@@ -6,14 +6,20 @@ import { existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isModuleNamespaceObject } from 'node:util/types'
-import { type Worker, workerData } from 'node:worker_threads'
+import { type MessagePort, type Worker, workerData } from 'node:worker_threads'
 import { HoldfastError } from './core/errors.ts'
 import { createLoadLock, forbidLoading, guardExit, sourceWithLoadLock, withLoadLock } from './core/load-lock.ts'
 import { startHelperThread } from './core/programs/start-helper.ts'
 
 /** The role of a thread or process, passed as its first argument. */
 export type WorkerRole =
-  'handler-worker' | 'handler-process' | 'lease-keeper' | 'parent-watch' | 'program-watch' | 'sqlite-store'
+  | 'handler-worker'
+  | 'handler-process'
+  | 'lease-keeper'
+  | 'parent-watch'
+  | 'program-watch'
+  | 'sqlite-process'
+  | 'sqlite-store'
 
 /**
  * The URL of this file, or of the bundle that contains it. Other modules resolve paths from it, because the build moves
@@ -90,11 +96,24 @@ const LEASE_THREAD_LIMITS = { resourceLimits: { maxYoungGenerationSizeMb: 6 } }
 const WITHOUT_LEASE_THREAD =
   '. To run inline handlers from a single file, set the worker or consumer option `maxBlocked: 0`. A handler must then not block the event loop until its lease expires'
 
+interface StoreThreadOptions {
+  /** The entry point of the copy of Holdfast that has asked for the thread. */
+  readonly file?: string | undefined
+  readonly transferList?: MessagePort[]
+}
+
 /** Starts a thread of a store, even if libuv's pool is full. */
-export function startStoreThread(role: WorkerRole, data: object, onError: (error: Error) => void): StoreThread {
-  const file = workerFile(role === 'lease-keeper' ? WITHOUT_LEASE_THREAD : '')
+export function startStoreThread(
+  role: WorkerRole,
+  data: object,
+  onError: (error: Error) => void,
+  {
+    file = workerFile(role === 'lease-keeper' ? WITHOUT_LEASE_THREAD : ''),
+    transferList = [],
+  }: StoreThreadOptions = {},
+): StoreThread {
   const lock = createLoadLock()
-  const options = { workerData: { ...data, holdfastLoadLock: lock } }
+  const options = { workerData: { ...data, holdfastLoadLock: lock }, transferList }
   const limits = role === 'lease-keeper' ? LEASE_THREAD_LIMITS : {}
   const worker = REQUIRES_MODULES
     ? startHelperThread(REQUIRE_ENTRY, { ...options, ...limits, eval: true, argv: [role, file] }, onError)

@@ -5,9 +5,18 @@
  */
 import { MessageChannel, parentPort, workerData } from 'node:worker_threads'
 import { decodeRun, type RunMessage } from '../src/actors/pool/run-message.ts'
+import { START_STORE_THREAD } from '../src/core/programs/start-helper.ts'
+import { RUNTIME } from '../src/core/runtime.ts'
 import type { PortMessage, RunReply } from './handler-protocol.ts'
 import { MainChannel } from './main-channel.ts'
-import type { DeclinedMessage, MemberData, MemberReply, MemberRequest, ThreadCommand } from './member-protocol.ts'
+import type {
+  DeclinedMessage,
+  MemberData,
+  MemberReply,
+  MemberRequest,
+  StoreThreadRequest,
+  ThreadCommand,
+} from './member-protocol.ts'
 import { ModuleLoader } from './module-loader.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { watchAddons } from './native-addons.ts'
@@ -31,6 +40,11 @@ const portMessage: PortMessage = { type: 'holdfast.port', port: channel.port2, c
 parentPort?.postMessage(portMessage, [channel.port2])
 if (parentPort !== null) capMessages(parentPort)
 watchAddons((message) => channel.port1.postMessage(message))
+// In Bun and Deno, a port does not report that its other end has closed.
+if (RUNTIME === 'Node')
+  Reflect.set(globalThis, START_STORE_THREAD, (request: StoreThreadRequest) =>
+    channel.port1.postMessage(request, [request.data.port]),
+  )
 // Under `node --watch`, Node reports each file that it loads through `process.send`, which a thread lacks.
 if (process.env.WATCH_REPORT_DEPENDENCIES !== undefined)
   process.send = (message: unknown): boolean => {

@@ -1,17 +1,16 @@
 /**
- * The thread of the SQLite store. It takes all pending messages, runs them in one transaction and replies, so neither a
- * slow disk nor a locked file blocks the main event loop. This is the only file in `workers/` that may import
- * `src/backends/sqlite`.
+ * The thread of the SQLite store. It groups the pending calls into batches for the server, and renews leases while the
+ * main thread is blocked. `src/backends/sqlite/connection/thread-start.ts` starts it.
  */
 
-import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
+import { type MessagePort, parentPort, workerData } from 'node:worker_threads'
 import { BackgroundRenewer } from '../src/backends/lease/background-renewer.ts'
-import { CommitWatch } from '../src/backends/sqlite/connection/commit-watch.ts'
-import { storeError, toWire } from '../src/backends/sqlite/connection/errors.ts'
-import { type NumberedCall, StoreHost } from '../src/backends/sqlite/connection/host.ts'
-import type { FromThread, ThreadData, ToThread } from '../src/backends/sqlite/connection/thread-messages.ts'
-import { sharedMonotonic, systemClock, systemTimers } from '../src/core/clock.ts'
-import { systemRandom } from '../src/core/random.ts'
+import type { MessageType, Reply, Request } from '../src/backends/protocol/index.ts'
+import { decode } from '../src/backends/sqlite/connection/frames.ts'
+import type { Call } from '../src/backends/sqlite/connection/group-commit.ts'
+import { encodeForServer, ServerLink } from '../src/backends/sqlite/connection/server-link.ts'
+import type { FromServer, FromThread, ThreadData, ToThread } from '../src/backends/sqlite/connection/thread-messages.ts'
+import { sharedMonotonic, systemTimers } from '../src/core/clock.ts'
 import { RUNTIME } from '../src/core/runtime.ts'
 
 /**
@@ -20,124 +19,132 @@ import { RUNTIME } from '../src/core/runtime.ts'
  */
 const GROUP_MAX = 256
 
-/** Nothing ever notifies this cell, so `Atomics.wait` on it is a synchronous sleep. */
-const sleeper = new Int32Array(new SharedArrayBuffer(4))
-const environment = {
-  clock: systemClock,
-  random: systemRandom,
-  pause: (durationMs: number): void => {
-    Atomics.wait(sleeper, 0, 0, durationMs)
-  },
-}
-
-function endThread(port: MessagePort): void {
-  // Deno's `parentPort` cannot be closed.
-  if (RUNTIME === 'Deno') process.exit()
-  port.close()
+/** A message for the server. Only a call has an id. */
+interface Pending {
+  readonly id?: number
+  readonly bytes: Uint8Array
 }
 
 class StoreWorker {
-  private readonly port: MessagePort
-  private readonly host: StoreHost
+  private readonly client: MessagePort
+  private readonly link: ServerLink
   private readonly backgroundRenewer: BackgroundRenewer
-  private readonly commitWatch: CommitWatch
+  private readonly pending: Pending[] = []
+  private readonly renewals: (() => Promise<void>)[] = []
+  private isClosing = false
+  /** Ends the wait of `serve` for more work. Null while it has work. */
+  private wake: (() => void) | null = null
 
-  constructor(port: MessagePort, { store, leaseTables, originMs }: ThreadData) {
-    this.port = port
-    this.host = new StoreHost(store, environment, (message: FromThread) => port.postMessage(message))
-    this.commitWatch = new CommitWatch(this.host, systemTimers, systemRandom)
+  constructor(
+    private readonly parent: MessagePort,
+    private readonly data: ThreadData,
+  ) {
+    const { store, task, leaseTables, originMs, port } = data
+    const clock = { monotonic: () => sharedMonotonic() - originMs }
+    this.client = port ?? parent
+    this.link = new ServerLink({ store, task, clock, timers: systemTimers, onEvent: (bytes) => this.post(bytes) })
     this.backgroundRenewer = new BackgroundRenewer({
-      clock: { monotonic: () => sharedMonotonic() - originMs },
+      clock,
       timers: systemTimers,
-      renew: async (request) => this.host.renew('lease.renew', request),
-      renewPartitions: async (request) => this.host.renew('stream.group', request),
+      renew: (request) => this.renew('lease.renew', request),
+      renewPartitions: (request) => this.renew('stream.group', request),
     })
     for (const { id, terms, pages } of leaseTables) this.backgroundRenewer.add(id, terms, pages)
+    const handle = (message: ToThread): void => this.handle(message)
+    parent.on('message', handle)
+    port?.on('message', handle).on('close', () => handle({ kind: 'close' }))
   }
 
-  listen(): void {
-    this.port.postMessage({ kind: 'opened' } satisfies FromThread)
-    if (RUNTIME === 'Deno') this.collectMessages()
-    else this.port.on('message', (first: ToThread) => this.runAll(this.takePendingMessages(first)))
-  }
-
-  /** Deno cannot read `parentPort` synchronously, so a group is the messages that arrive in one event loop tick. */
-  private collectMessages(): void {
-    const pending: ToThread[] = []
-    const runPending = (): void => {
-      while (pending.length > 0) this.runAll(pending.splice(0, GROUP_MAX))
-    }
-    this.port.on('message', (message: ToThread) => {
-      if (pending.push(message) === 1) systemTimers.defer(runPending)
-    })
-  }
-
-  private takePendingMessages(first: ToThread): readonly ToThread[] {
-    const batch = [first]
-    while (batch.length < GROUP_MAX) {
-      const next: { readonly message: ToThread } | undefined = receiveMessageOnPort(this.port)
-      if (next === undefined) break
-      batch.push(next.message)
-    }
-    return batch
+  async run(): Promise<void> {
+    const { isOpen } = this.data
+    const result = await this.link.open()
+    Atomics.store(isOpen, 0, 1)
+    this.post(result)
+    if (result.kind === 'opened') await this.serve()
+    this.backgroundRenewer.stop()
+    await this.link.close()
+    Atomics.store(isOpen, 0, 0)
+    Atomics.notify(isOpen, 0)
+    // Deno's `parentPort` cannot be closed.
+    if (RUNTIME === 'Deno') process.exit()
+    this.client.close()
+    this.parent.close()
   }
 
   /**
-   * Runs the messages in order, so calls that arrived before `close` still complete. After a stall, overdue lease
-   * renewals run first.
+   * One batch runs at a time, and the next one grows meanwhile. Lease renewals run first, and calls that arrived before
+   * `close` still complete.
    */
-  private runAll(batch: readonly ToThread[]): void {
-    this.backgroundRenewer.renewIfPaused()
-    let calls: NumberedCall[] = []
-    for (const message of batch) {
-      if (message.kind === 'call') {
-        calls.push(message)
-        continue
-      }
-      this.host.run(calls)
-      calls = []
-      if (message.kind === 'close') {
-        this.close()
-        return
-      }
-      this.handle(message)
+  private async serve(): Promise<void> {
+    while (this.pending.length > 0 || !this.isClosing) {
+      this.backgroundRenewer.renewIfPaused()
+      const renewal = this.renewals.shift()
+      if (renewal !== undefined) await renewal()
+      else if (this.pending.length > 0) await this.runBatch(this.pending.splice(0, GROUP_MAX))
+      else
+        await new Promise<void>((resolve) => {
+          this.wake = resolve
+        })
     }
-    this.host.run(calls)
   }
 
-  private handle(message: Exclude<ToThread, { readonly kind: 'call' | 'close' }>): void {
+  private async runBatch(batch: readonly Pending[]): Promise<void> {
+    const answer = await this.link.run(batch.map(({ bytes }) => bytes))
+    if (answer instanceof Uint8Array) this.post(answer)
+    else for (const { id } of batch) if (id !== undefined) this.post({ kind: 'error', id, error: answer })
+  }
+
+  private handle(message: ToThread): void {
     switch (message.kind) {
+      case 'call':
+        this.pending.push(message)
+        break
       case 'watch':
-        this.commitWatch.set(message.purpose, message.isWatching)
-        return
+        this.pending.push({ bytes: this.link.watch(message) })
+        break
+      case 'close':
+        this.isClosing = true
+        break
       case 'table':
         this.backgroundRenewer.add(message.id, message.terms, message.pages)
-        return
+        break
       case 'page':
         this.backgroundRenewer.addPage(message.id, message.memory)
-        return
+        break
       case 'end':
         this.backgroundRenewer.remove(message.id)
-        return
+        break
       default:
         message satisfies never
     }
+    this.wakeSoon()
   }
 
-  private close(): void {
-    this.commitWatch.stop()
-    this.backgroundRenewer.stop()
-    this.host.close()
-    endThread(this.port)
+  /** The messages that arrive in the same turn of the event loop join one batch. */
+  private wakeSoon(): void {
+    if (this.wake !== null) systemTimers.defer(this.wake)
+    this.wake = null
+  }
+
+  /** A renewal is a batch of its own, so that the thread decodes no other replies. */
+  private renew<Type extends MessageType>(type: Type, request: Request<Type>): Promise<Reply<Type>> {
+    const bytes = encodeForServer({ kind: 'call', id: 0, ...({ type, request, nowMs: null } as Call) })
+    return new Promise((resolve, reject) => {
+      this.renewals.push(async () => {
+        const answer = await this.link.run([bytes])
+        const [result] = answer instanceof Uint8Array ? decode<FromServer[]>(answer) : []
+        if (result?.kind === 'reply') resolve(result.reply as Reply<Type>)
+        else reject(new Error('the store did not renew the leases'))
+      })
+      this.wakeSoon()
+    })
+  }
+
+  private post(message: FromThread): void {
+    this.client.postMessage(message)
   }
 }
 
-const port = parentPort
-if (port === null) throw new Error('this file runs as a worker thread only')
-try {
-  new StoreWorker(port, workerData as ThreadData).listen()
-} catch (error) {
-  const { path } = (workerData as ThreadData).store
-  port.postMessage({ kind: 'openFailed', error: toWire(storeError(error, path, 'open')) } satisfies FromThread)
-  endThread(port)
-}
+if (parentPort === null) throw new Error('this file runs as a worker thread only')
+// A rejection is a bug. It ends the thread, and the next call starts a new one.
+void new StoreWorker(parentPort, workerData as ThreadData).run()

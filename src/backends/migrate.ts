@@ -42,8 +42,8 @@ export async function planStore(request: MigrateRequest): Promise<MigrationRepor
   rejectRoleOption(request)
   const location = parseStoreUrl(url)
   if (location.kind !== 'sqlite') return { store: location.kind, schemaVersion: null, migrations: [], sql: '' }
-  const { planMigration } = await import('./sqlite/migration-plan.ts')
-  const { version, missing, sql } = planMigration(unescapedPath(location.path))
+  const { planInThread } = await import('./sqlite/connection/thread.ts')
+  const { version, missing, sql } = await planInThread(unescapedPath(location.path))
   return { store: 'sqlite', schemaVersion: version, migrations: titles(missing), sql }
 }
 
@@ -53,8 +53,9 @@ export async function migrateStore(request: MigrateRequest): Promise<MigrationRe
   rejectRoleOption(request)
   const location = parseStoreUrl(request.url)
   if (location.kind === 'sqlite' && location.mode !== 'ro') {
-    const { applyBreakingUpgrade } = await import('./sqlite/migration-plan.ts')
-    applyBreakingUpgrade(unescapedPath(location.path), request)
+    const { upgradeInThread } = await import('./sqlite/connection/thread.ts')
+    const path = unescapedPath(location.path)
+    await upgradeInThread({ path, isMigrationForced: request.isForced, busyDeadlineMs: request.timeoutMs })
   }
   return null
 }

@@ -4,7 +4,7 @@
  * library is, because a synchronous transaction needs the job to be written before the call returns.
  */
 
-import type { HoldfastError } from '../core/errors.ts'
+import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 import type { JobDefinition } from '../core/job.ts'
 import type { Codec } from '../core/values/codec.ts'
 import type { EnqueueResult, LeaseRef, NewEvent } from './protocol/index.ts'
@@ -70,6 +70,24 @@ export function parsePublished(text: string): TransactionalPublished {
   return { partition, offset }
 }
 
+/** Identifies the copy of SQLite that the store uses in the application's process. */
+export interface CopyMark {
+  readonly pid: number
+  readonly softHeapLimit: number
+}
+
+/** Throws if the transaction belongs to a second copy of SQLite in the store's process. It would ignore the locks. */
+export function* requireSameCopy({ pid, softHeapLimit }: CopyMark): TransactionSteps<void> {
+  if (pid !== process.pid) return
+  const limit = firstValue(
+    yield { text: 'SELECT CAST(soft_heap_limit AS TEXT) FROM pragma_soft_heap_limit', values: [] },
+  )
+  if (Number(limit) === softHeapLimit) return
+  const problem =
+    'it uses a second copy of SQLite, which would corrupt the file, because Holdfast cannot start a child process for the store here. Use the better-sqlite3 package that Holdfast uses, or allow child processes (--allow-child-process)'
+  throw invalidArgument('transaction', problem, { outcome: 'refused' })
+}
+
 /** The statements that write a step's checkpoint, as plain data. A statement returns no row if the lease was lost. */
 export interface RecordWrite {
   readonly dialect: Dialect
@@ -80,6 +98,8 @@ export interface RecordWrite {
   /** Set if the checkpoint's value must be encoded with the client's codec. */
   readonly needsCodec?: true
   readonly settings?: StepSettings
+  /** Set if the transaction must pass `requireSameCopy` before the step's function runs. */
+  readonly copyMark?: CopyMark
 }
 
 /** Statements to run before a step's function, so that its transaction ends if this process vanishes or gives up. */

@@ -11,6 +11,7 @@ import {
   awaitSteps,
   driverErrorOf,
   type RecordWrite,
+  requireSameCopy,
   runSteps,
   type StepSettings,
   type TransactionSteps,
@@ -149,6 +150,7 @@ class StepCommit {
     const refused = (problem: string): HoldfastError => misuse('transaction', order.name, refuse(problem))
     if (order.number === null) throw refused('a step on PostgreSQL requires an asynchronous transaction')
     if (types.isAsyncFunction(run)) throw refused(`${asyncProblem}. The function was not called`)
+    runSteps(this.#checkCopy(), caller.execute)
     const result = call()
     if (types.isPromise(result)) result.catch(() => undefined)
     if (hasMethods(result, 'then')) throw refused(`${asyncProblem}. ${LATE_WRITES_WARNING}`)
@@ -161,6 +163,7 @@ class StepCommit {
     const { order, askNumber } = this.#parts
     this.stopListening = caller.listenForErrors?.()
     await caller.probe()
+    if (order.write.copyMark !== undefined) await awaitSteps(this.#checkCopy(), caller.execute)
     if (this.#settings !== undefined) await this.#applySettings(caller, this.#settings)
     const plain = this.#encode(await call())
     const uploading = this.#parts.upload?.(plain)
@@ -179,6 +182,15 @@ class StepCommit {
       throw error
     }
     this.#requireOpen(caller)
+  }
+
+  *#checkCopy(): TransactionSteps<void> {
+    const { name, write } = this.#parts.order
+    try {
+      if (write.copyMark !== undefined) yield* requireSameCopy(write.copyMark)
+    } catch (error) {
+      throw misuse('transaction', name, error as HoldfastError)
+    }
   }
 
   #requireOpen(caller: SynchronousTransaction | AsynchronousTransaction): void {

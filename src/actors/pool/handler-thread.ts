@@ -9,7 +9,8 @@ import { types } from 'node:util'
 import { MessagePort, receiveMessageOnPort, type Worker } from 'node:worker_threads'
 import type { Piscina } from 'piscina'
 import type { MainMessage, RunReply } from '../../../workers/handler-protocol.ts'
-import type { MemberReply, MemberRequest, ThreadCommand } from '../../../workers/member-protocol.ts'
+import type { MemberReply, MemberRequest, StoreThreadRequest, ThreadCommand } from '../../../workers/member-protocol.ts'
+import { startRequestedThread } from '../../backends/sqlite/connection/thread-start.ts'
 import type { TimerHandle } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
@@ -185,6 +186,7 @@ export class HandlerThread extends PoolMember {
     const { type } = Object(message)
     if (type === 'printed') this.#output.flushSoon()
     else if (type === 'unsafeAddon') this.#warnOfAddon(Object(message).addon)
+    else if (type === 'startStoreThread') startRequestedThread(message as StoreThreadRequest)
     else if (type === 'declined') this.#onDeclined()
     else if (type === 'log') {
       this.#unacknowledgedLines += 1

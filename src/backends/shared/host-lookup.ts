@@ -8,7 +8,7 @@ import { randomFill } from 'node:crypto'
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns'
 import type { LookupFunction } from 'node:net'
 import { systemClock, systemTimers } from '../../core/clock.ts'
-import { startHelperProcess } from '../../core/programs/start-helper.ts'
+import { isSingleExecutable, startHelperProcess } from '../../core/programs/start-helper.ts'
 import type { UnlimitedCode } from '../../core/warning-codes.ts'
 
 /** A task of libuv's pool that takes longer than this is treated as stalled. */
@@ -92,8 +92,7 @@ function reportChildError(error: unknown): null {
 }
 
 async function runChild(host: string, { family, hints, all }: LookupOptions): Promise<Answer | null> {
-  // In a single executable, `execPath` would start the application again.
-  if ('pkg' in process || process.getBuiltinModule('node:sea')?.isSea()) return null
+  if (isSingleExecutable()) return null
   const request = JSON.stringify([host, { family, hints, all }, dns.getDefaultResultOrder()])
   let output = ''
   await new Promise((resolve, reject) => {

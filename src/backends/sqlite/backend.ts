@@ -1,6 +1,6 @@
 /**
  * The main-thread side of the SQLite backend. It posts each message to the store thread and waits for the reply. If the
- * thread dies, the calls in flight fail with an unknown outcome, and the next call starts a new thread.
+ * thread or its process dies, the calls in flight fail with an unknown outcome, and the next call starts a new one.
  */
 import { sharedMonotonic, systemClock, systemTimers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -22,9 +22,10 @@ import { LimitedQueues } from '../shared/freed-queues.ts'
 import { hintOthers, localSubscription, neverChanges } from '../shared/local.ts'
 import { DeferredWakes } from '../sql/jobs/deferred-wakes.ts'
 import { queuesToWake } from '../sql/jobs/wake-hints.ts'
-import { type ConnectionOptions, MEMORY_PATH } from './connection/connection.ts'
+import type { ConnectionOptions } from './connection/connection.ts'
 import type { Call } from './connection/group-commit.ts'
 import { LongReads } from './connection/long-reads.ts'
+import { absolutePath, MEMORY_PATH } from './connection/mode.ts'
 import { StoreThread } from './connection/thread.ts'
 import type { WatchPurpose } from './connection/thread-messages.ts'
 import { SqliteTransactional } from './transactional.ts'
@@ -87,14 +88,14 @@ export class SqliteBackend implements Backend {
 
   /** Opens the file, creating and migrating it if necessary. Rejects with an error that names the path. */
   static async open(options: SqliteBackendOptions): Promise<SqliteBackend> {
-    const backend = new SqliteBackend(options)
+    const backend = new SqliteBackend({ ...options, path: absolutePath(options.path) })
     await backend.storeThread().opened
     return backend
   }
 
   async call<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     if (this.isClosed) throw new HoldfastError('CLOSED', 'the store was closed', { details: { outcome: 'refused' } })
-    // The thread reads the system clock itself when it runs the message, which may be after it has waited for the lock.
+    // The store reads the system clock itself when it runs the message, which may be after it has waited for the lock.
     const nowMs = this.options.clock === systemClock ? null : this.options.clock.now()
     const reply = (await this.send({ type, request, nowMs } as Call)) as Reply<T>
     this.hintAfter(type, request, reply)
@@ -118,7 +119,7 @@ export class SqliteBackend implements Backend {
     const { path, namespace, readonly = false, create = true, busyDeadlineMs } = this.options
     const store = { path, namespace, readonly, create, ...(busyDeadlineMs === undefined ? {} : { busyDeadlineMs }) }
     const originMs = sharedMonotonic() - this.options.clock.monotonic()
-    const thread: StoreThread = this.spawn({ store, leaseTables: this.leaseTables.list(), originMs })
+    const thread: StoreThread = this.spawn({ store, task: 'serve', leaseTables: this.leaseTables.list(), originMs })
     this.thread = thread
     if (this.listeners.size > 0) thread.watch('jobs', true)
     if (this.finishListeners.isAwaited) thread.watch('finishes', true)
@@ -202,7 +203,7 @@ export class SqliteBackend implements Backend {
     return access.mover
   }
 
-  /** Finishes the calls in flight, checkpoints the WAL and stops the threads. */
+  /** Finishes the calls in flight, checkpoints the WAL and stops the threads and processes. */
   async close(): Promise<void> {
     this.isClosed = true
     this.deferredWakes.flush()

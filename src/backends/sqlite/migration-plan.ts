@@ -1,9 +1,10 @@
 /** The SQLite side of `migrate()`: a dry run that returns the SQL, and an upgrade that the user has asked for. */
 import { existsSync } from 'node:fs'
 import { isBreakingUpgrade, lastVersion, type Migration } from '../sql/migration.ts'
-import { blockThread, Connection, type Environment, MEMORY_PATH } from './connection/connection.ts'
+import { Connection, type ConnectionOptions, type Environment } from './connection/connection.ts'
 import { loadDriver } from './connection/driver.ts'
 import { storeError } from './connection/errors.ts'
+import { MEMORY_PATH } from './connection/mode.ts'
 import { changesSql, pendingMigrations, readSchemaFiles } from './migrate.ts'
 
 export interface MigrationPlan {
@@ -26,18 +27,12 @@ export function planMigration(path: string): MigrationPlan {
   }
 }
 
-/**
- * Applies a pending breaking upgrade, which can take longer than `connect()` waits. It blocks the calling thread, and
- * waits up to `timeoutMs` for the write lock.
- */
-export function applyBreakingUpgrade(path: string, { clock, random, timeoutMs, isForced }: UpgradeOptions): void {
-  if (!isBreakingUpgrade(readSchemaFiles(), planMigration(path).missing)) return
-  const environment = { clock, random, pause: blockThread }
+/** Applies a pending breaking upgrade, which can take longer than `connect()` waits. */
+export function applyBreakingUpgrade(options: ConnectionOptions, environment: Environment): void {
+  if (!isBreakingUpgrade(readSchemaFiles(), planMigration(options.path).missing)) return
   // Opening a connection migrates the file.
-  new Connection({ path, isMigrationForced: isForced, busyDeadlineMs: timeoutMs }, environment).close()
+  new Connection(options, environment).close()
 }
-
-type UpgradeOptions = Omit<Environment, 'pause'> & { readonly timeoutMs: number; readonly isForced: boolean }
 
 function missingInFile(path: string): readonly Migration[] {
   try {

@@ -28,6 +28,7 @@ export class SqliteStore {
   readonly connection: Connection
   private readonly connectionId: string
   private readonly ns: number
+  private readonly openedBy: 'child process' | 'thread'
   private readonly clock: Clock
   /** Once set, every call fails with this error. */
   private fatalError: HoldfastError | null = null
@@ -46,6 +47,7 @@ export class SqliteStore {
     this.connection = new Connection(options, environment)
     this.connectionId = nonce(environment.random)
     this.clock = environment.clock
+    this.openedBy = options.application === undefined ? 'thread' : 'child process'
     try {
       this.ns = this.findOrCreateNamespace(options.namespace)
     } catch (error) {
@@ -126,6 +128,7 @@ export class SqliteStore {
       ...(inspect && { condition: { ...fileCondition(connection), ...this.run(inspectTimes()) } }),
       details: {
         path,
+        openedBy: this.openedBy,
         sqliteVersion: versions.sqlite,
         schemaVersion: versions.schema,
         bytes: pragma('page_count') * pageBytes,

@@ -19,6 +19,7 @@ import {
   firstValue,
   parsePublished,
   type RecordWrite,
+  requireSameCopy,
   type TransactionalEnqueue,
   type TransactionalEvent,
   type TransactionalPublished,
@@ -27,6 +28,8 @@ import {
   type TransactionValue,
 } from '../transactional.ts'
 import { storeError } from './connection/errors.ts'
+import { sharesLocks } from './connection/mode.ts'
+import { markOwnCopy } from './connection/same-copy.ts'
 import { type ParsedStatement, type Scope, statementsOf, toPositional } from './statement.ts'
 
 export interface SqliteTransactionalOptions {
@@ -46,10 +49,12 @@ const SYNCHRONOUS_FULL = 2
 export class SqliteTransactional implements TransactionalEnqueue {
   readonly dialect = 'sqlite'
   private readonly path: string
+  private readonly sharesLocks: boolean
   private isDurabilityChecked = false
 
   constructor(private readonly options: SqliteTransactionalOptions) {
     this.path = resolve(options.path)
+    this.sharesLocks = sharesLocks(this.path)
   }
 
   *enqueue(job: JobDefinition): TransactionSteps<EnqueueResult> {
@@ -75,10 +80,11 @@ export class SqliteTransactional implements TransactionalEnqueue {
   recordWrite({ id, token }: LeaseRef): RecordWrite {
     const { namespace, clock } = this.options
     const values = { namespace, id, token, now: Math.floor(clock.now()) }
-    return { dialect: this.dialect, statements: statementsOf('step_add_in_transaction').map(positional), values }
+    const statements = statementsOf('step_add_in_transaction').map(positional)
+    return { dialect: this.dialect, statements, values, ...(this.sharesLocks && { copyMark: markOwnCopy() }) }
   }
 
-  /** Throws if the store is read-only or the transaction is on a different file. */
+  /** Throws if the store is read-only, or the transaction is on a different file or ignores the store's locks. */
   private *scope(): TransactionSteps<Scope> {
     const { path } = this
     if (this.options.readonly) {
@@ -87,6 +93,7 @@ export class SqliteTransactional implements TransactionalEnqueue {
     }
     // @guard sqlite-transaction-checks-database
     this.requireSameFile(firstValue(yield { text: SELECT_MAIN_FILE, values: [] }))
+    if (this.sharesLocks) yield* requireSameCopy(markOwnCopy())
     if (!this.isDurabilityChecked) yield* this.checkDurability()
     // The namespace id is not cached, because the transaction that created the namespace may be rolled back.
     return { ns: yield* this.namespace(), now: Math.floor(this.options.clock.now()) }

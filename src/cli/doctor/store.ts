@@ -127,6 +127,8 @@ function checkDetails({
       return wrong(name, text, 'commits would not survive a power cut; synchronous must be FULL')
     if (/integrity|quickCheck/i.test(name) && lowerCase !== 'ok' && lowerCase !== 'true')
       return wrong(name, text, 'the file is damaged: stop all writers, then restore a backup')
+    if (name === 'openedBy' && text === 'thread' && details.path !== ':memory:' && process.platform !== 'win32')
+      return note(name, text, 'no child process can start here; see docs/operations/stores.md#without-a-child-process')
     if (name === 'replayIndex')
       return note(name, text, 'replayed dead letters are counted as open: run holdfast migrate as the owner')
     if (name === 'archiveKey' && lowerCase !== 'complete')

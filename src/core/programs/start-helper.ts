@@ -4,6 +4,7 @@
  * Handler threads and processes are not helpers, and keep `NODE_OPTIONS`.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
+import { basename } from 'node:path'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
 import { nodeFlags } from '../node-flags.ts'
 import { RUNTIME } from '../runtime.ts'
@@ -41,9 +42,12 @@ function startHelper<Helper extends NodeJS.EventEmitter>(
 
 export const startHelperThread = (
   entry: string,
-  options: Pick<WorkerOptions, 'argv' | 'eval' | 'resourceLimits' | 'workerData'>,
+  options: Pick<WorkerOptions, 'argv' | 'eval' | 'resourceLimits' | 'transferList' | 'workerData'>,
   onError: ErrorListener,
 ): Worker => startHelper(THREAD_FLAGS, onError, (execArgv, env) => new Worker(entry, { ...options, execArgv, env }))
+
+/** The key of the global function with which a handler thread asks its worker for a store thread. */
+export const START_STORE_THREAD: unique symbol = Symbol.for('holdfast.startStoreThread')
 
 /** Node lists these flags only in an error. An unknown flag forces that error, so no thread starts. */
 export function flagsRejectedByThreads(flags: readonly string[]): readonly string[] {
@@ -53,6 +57,22 @@ export function flagsRejectedByThreads(flags: readonly string[]): readonly strin
   } catch (error) {
     return flags.filter((flag) => (error as Error).message.includes(` ${flag},`))
   }
+}
+
+/** In a single executable, `execPath` would start the application again. */
+export const isSingleExecutable = (): boolean =>
+  'pkg' in process || process.getBuiltinModule('node:sea')?.isSea() === true
+
+/**
+ * Returns true if this program may start its own runtime. An executable with another name may be the application itself,
+ * as with Electron.
+ */
+export function canStartRuntime(): boolean {
+  const isRuntime = /^(node|nodejs|bun|deno)(-?[\d.]+)?$/.test(basename(process.execPath))
+  if (!isRuntime || isSingleExecutable()) return false
+  if (RUNTIME !== 'Deno') return process.permission?.has('child') ?? true
+  const { permissions } = Reflect.get(globalThis, 'Deno')
+  return permissions.querySync({ name: 'run', command: process.execPath }).state === 'granted'
 }
 
 interface ProcessOptions extends Pick<SpawnOptions, 'stdio' | 'detached' | 'timeout'> {

@@ -4,6 +4,7 @@
  */
 import { syncBuiltinESMExports } from 'node:module'
 import threads from 'node:worker_threads'
+import { reuseStoreProcess } from './store-process.mjs'
 
 const parent = threads.parentPort
 const exitThread = process.exit.bind(process)
@@ -25,6 +26,8 @@ globalThis.setTimeout = (callback, ...rest) => {
   timers.add(timer)
   return timer
 }
+
+reuseStoreProcess()
 
 parent.on('message', async ({ entry, data, port }) => {
   timers.clear()

@@ -1,7 +1,8 @@
 /**
  * Lets the stores of a test process reuse their threads. Starting a SQLite store thread or a lease thread and loading
  * its modules costs more CPU than most tests do. A reused thread runs the same entry module again, with new
- * `workerData` and a new `parentPort`. Handler threads and child processes are never reused.
+ * `workerData` and a new `parentPort`. It also keeps the process of its SQLite store (see
+ * store-process.mjs). Handler threads and handler processes are never reused.
  */
 import { EventEmitter } from 'node:events'
 import { syncBuiltinESMExports } from 'node:module'
@@ -77,7 +78,9 @@ export function reuseStoreThreads(): void {
   threads.Worker = new Proxy(RealWorker, {
     construct(target, [file, options]: [string, WorkerOptions?], newTarget) {
       const role = options?.argv?.[0]
-      if (!ROLES.includes(role)) return Reflect.construct(target, [file, options], newTarget)
+      // A thread that serves a handler thread gets a port of its own.
+      if (!ROLES.includes(role) || options?.transferList?.length)
+        return Reflect.construct(target, [file, options], newTarget)
       const entry = String(options?.argv?.[1] ?? file)
       return new BorrowedThread(new URL(`../workers/${role}.js`, pathToFileURL(entry)), options?.workerData)
     },

@@ -1,9 +1,8 @@
 /**
  * One connection to the database file. It applies the durability settings, runs transactions, and waits for the write
- * lock with jitter and a timeout. All calls are synchronous, because the connection lives in the store thread.
+ * lock with jitter and a timeout. All calls are synchronous, because no application code shares their event loop.
  */
 import { statSync } from 'node:fs'
-import { resolve } from 'node:path'
 import type Database from 'better-sqlite3'
 import type { Clock } from '../../../core/clock.ts'
 import { HoldfastError } from '../../../core/errors.ts'
@@ -12,12 +11,12 @@ import { EarlierProcessCheck } from '../../sql/earlier-processes.ts'
 import { migrate, needsBreakingUpgrade, storeLabel } from '../migrate.ts'
 import { Statements } from '../statement.ts'
 import { CHECKPOINT_PAGES, CheckpointSize } from './checkpoint-size.ts'
+import type { Application } from './descriptors.ts'
 import { checkSqliteVersion, loadDriver } from './driver.ts'
 import { isBusy, storeError } from './errors.ts'
+import { absolutePath, MEMORY_PATH } from './mode.ts'
 import { checkPath } from './open-checks.ts'
 import { observeAndClose } from './other-processes.ts'
-
-export const MEMORY_PATH = ':memory:'
 
 export interface ConnectionOptions {
   /** A file path, or `:memory:`. */
@@ -29,19 +28,23 @@ export interface ConnectionOptions {
   readonly isMigrationForced?: boolean
   /** How long opening the file, and each try of a call, waits for the lock before it fails with STORE_BUSY. */
   readonly busyDeadlineMs?: number
+  /** Set if the store has a process of its own. */
+  readonly application?: Application
 }
 
-/** The clock, random source and sleep function that the thread injects into the store. */
+/** The clock, random source and sleep function that the server injects into the store. */
 export interface Environment {
   readonly clock: Clock
   readonly random: Random
   /** Sleeps by blocking the thread. */
   pause(durationMs: number): void
+  beforeCommit?(): void
 }
 
-/** An `Environment.pause` for a connection outside the store thread. */
-export const blockThread = (durationMs: number): void =>
-  void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs)
+/** Nothing ever notifies this cell, so `Atomics.wait` on it is a synchronous sleep. */
+const sleeper = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+
+export const blockThread = (durationMs: number): void => void Atomics.wait(sleeper, 0, 0, durationMs)
 
 /** Well below the 10 s timeout of a call, so that several tries fit and the caller learns that nothing was written. */
 const BUSY_DEADLINE_MS = { open: 5_000, begin: 1_500 }
@@ -83,8 +86,7 @@ export class Connection {
     private readonly environment: Environment,
   ) {
     this.isMemory = options.path === MEMORY_PATH
-    // SQLite never interprets an absolute path as a URI.
-    this.path = this.isMemory ? MEMORY_PATH : resolve(options.path)
+    this.path = absolutePath(options.path)
     this.isReadonly = options.readonly === true
     const { busyDeadlineMs: busyOption } = options
     this.busyDeadlineMs = busyOption === undefined ? BUSY_DEADLINE_MS : { open: busyOption, begin: busyOption }
@@ -103,7 +105,7 @@ export class Connection {
       if (isChecked && this.retryWhileBusy('open', () => needsBreakingUpgrade(this.database, this.path))) {
         // Processes that start together would otherwise wait for each other.
         this.database.close()
-        this.checkEarlierProcesses(open)
+        this.checkEarlierProcesses(open, options)
         this.database = this.retryWhileBusy('open', open)
       }
       this.retryWhileBusy('open', () => this.configure())
@@ -143,11 +145,11 @@ export class Connection {
     database.pragma(`journal_size_limit = ${LOG_BYTES_MAX}`)
   }
 
-  private checkEarlierProcesses(open: () => Database.Database): void {
+  private checkEarlierProcesses(open: () => Database.Database, { application }: ConnectionOptions): void {
     const { clock, pause } = this.environment
     const check = new EarlierProcessCheck(storeLabel(this.path), this.environment)
     for (;;) {
-      const observation = this.retryWhileBusy('open', () => observeAndClose(open(), clock.now()))
+      const observation = this.retryWhileBusy('open', () => observeAndClose(open(), clock.now(), application))
       const pauseMs = observation === null ? null : check.observe(observation)
       if (pauseMs === null) return
       pause(pauseMs)
@@ -204,6 +206,7 @@ export class Connection {
       this.rollBack()
       throw storeError(error, this.path, 'run')
     }
+    this.environment.beforeCommit?.()
     try {
       this.end.commit.run()
     } catch (error) {

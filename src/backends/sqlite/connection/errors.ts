@@ -1,6 +1,6 @@
 /**
  * Converts SQLite and file system errors to HoldfastError. `details.outcome` says whether anything may have been
- * written, and the driver's error is exposed only as the `cause`. Also serializes errors for transfer between threads.
+ * written, and the driver's error is exposed only as the `cause`. Also serializes errors for transfer to the client.
  */
 
 import { type ErrorCode, HoldfastError, isHoldfastError } from '../../../core/errors.ts'
@@ -85,7 +85,7 @@ function withOutcome(error: HoldfastError, outcome: FailedCallOutcome): Holdfast
   return new HoldfastError(error.code, error.message, { details: { ...error.details, outcome }, cause: error.cause })
 }
 
-/** An error as plain data that can be posted between threads. */
+/** An error as plain data that can be sent to another thread or process. */
 export interface WireError {
   readonly code: ErrorCode
   readonly message: string

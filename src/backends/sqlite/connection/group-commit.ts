@@ -8,7 +8,7 @@ import { isRead } from '../../sql/handlers.ts'
 import type { SqliteStore } from '../store.ts'
 import { storeError } from './errors.ts'
 
-/** A protocol message. `nowMs` is the time of an injected clock, or null to use the store thread's clock. */
+/** A protocol message. `nowMs` is the time of an injected clock, or null to use the system clock. */
 export type Call = {
   [T in MessageType]: { readonly type: T; readonly request: Request<T>; readonly nowMs: number | null }
 }[MessageType]

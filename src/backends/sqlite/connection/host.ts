@@ -1,16 +1,17 @@
 /**
- * The logic of the store thread, separate from the thread itself. It opens the store, runs batches of messages and
- * watches for commits of other connections. It reopens the connection after a commit with an unknown outcome, or when
- * the path refers to a different file, because the connection's view of the file can no longer be trusted.
+ * Opens the store, runs batches of calls and polls for commits of other connections. It reopens the connection after a
+ * commit with an unknown outcome, or when the path refers to a different file, because the connection's view of the
+ * file can no longer be trusted.
  */
 
-import type { MessageType, Reply, Request } from '../../protocol/index.ts'
+import type { MessageType, Reply } from '../../protocol/index.ts'
 import { SqliteStore, type SqliteStoreOptions } from '../store.ts'
 import type { WatchedFile } from './commit-watch.ts'
-import { type Environment, MEMORY_PATH } from './connection.ts'
+import type { Environment } from './connection.ts'
 import { storeError, toWire } from './errors.ts'
 import { type Call, runGroup } from './group-commit.ts'
-import type { FromThread, WatchPurpose } from './thread-messages.ts'
+import { MEMORY_PATH } from './mode.ts'
+import type { FromServer, WatchPurpose } from './thread-messages.ts'
 
 export type NumberedCall = Call & { readonly id: number }
 
@@ -23,7 +24,7 @@ export class StoreHost implements WatchedFile {
   constructor(
     private readonly options: SqliteStoreOptions,
     private readonly environment: Environment,
-    private readonly post: (message: FromThread) => void,
+    private readonly post: (message: FromServer) => void,
   ) {
     this.store = new SqliteStore(options, environment)
   }
@@ -76,14 +77,6 @@ export class StoreHost implements WatchedFile {
     } catch {
       // The failed call has already reported the problem.
     }
-  }
-
-  /**
-   * Renews leases while the main thread is blocked. Throws if the store is closed. The next regular call reopens it.
-   */
-  renew<Type extends 'lease.renew' | 'stream.group'>(type: Type, request: Request<Type>): Reply<Type> {
-    if (this.store === null) throw new Error('the store is not open')
-    return this.store.call(type, request)
   }
 
   /** Posts `changed` if another connection has committed since the last poll for this purpose. */

@@ -1,10 +1,9 @@
 /**
- * Runs counts and searches of a large file in a second thread with a read-only connection, so that they do not delay
- * claims and enqueues. The thread starts with the first such read. A small store, or one that is never queried, does
- * not start it.
+ * Runs counts and searches of a large file on a second, read-only connection, so that they do not delay claims and
+ * enqueues. Its thread and process start with the first such read. A small store, or one that is never queried, does
+ * not start them.
  */
 import { statSync } from 'node:fs'
-import { resolve } from 'node:path'
 import type { MessageType, Reply } from '../../protocol/index.ts'
 import { isRead } from '../../sql/handlers.ts'
 import { maySearch } from '../../sql/jobs/list.ts'
@@ -46,7 +45,7 @@ export class LongReads {
   private isWriter = false
 
   constructor({ path, namespace }: SqliteStoreOptions) {
-    this.store = { path: resolve(path), namespace, readonly: true }
+    this.store = { path, namespace, readonly: true }
   }
 
   /**
@@ -78,7 +77,7 @@ export class LongReads {
       if (this.thread === thread) this.thread = null
     }
     const events = { changed: () => {}, logPinned: () => {}, ended }
-    const thread = new StoreThread({ store: this.store, leaseTables: [], originMs: 0 }, events)
+    const thread = new StoreThread({ store: this.store, task: 'serve', leaseTables: [], originMs: 0 }, events)
     return thread
   }
 

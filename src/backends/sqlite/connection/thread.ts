@@ -3,14 +3,17 @@
  * the thread dies. The thread keeps the process alive only while calls are pending.
  */
 
-import type { Worker } from 'node:worker_threads'
 import { HoldfastError } from '../../../core/errors.ts'
 import { isError } from '../../../core/values/type-checks.ts'
-import { startStoreThread } from '../../../worker-file.ts'
 import type { MessageType, Reply } from '../../protocol/index.ts'
+import type { MigrationPlan } from '../migration-plan.ts'
+import type { ConnectionOptions } from './connection.ts'
 import { fromWire } from './errors.ts'
+import { decode, encode } from './frames.ts'
 import type { Call } from './group-commit.ts'
-import type { FromThread, ThreadData, ToThread, WatchPurpose } from './thread-messages.ts'
+import { absolutePath } from './mode.ts'
+import type { FromServer, Task, ToServer, ToThread, WatchPurpose } from './thread-messages.ts'
+import { type StartData, startThread, type ThreadPort } from './thread-start.ts'
 
 interface PendingCall {
   resolve(reply: Reply<MessageType>): void
@@ -28,11 +31,11 @@ export interface ThreadEvents {
 
 export class StoreThread {
   /** Resolves when the store is open, and rejects if it cannot be opened. */
-  readonly opened: Promise<void>
-  private readonly worker: Worker
+  readonly opened: Promise<MigrationPlan | null>
+  private readonly worker: ThreadPort
   private readonly path: string
   private readonly pending = new Map<number, PendingCall>()
-  private readonly opening: { resolve(): void; reject(error: Error): void }
+  private readonly opening: { resolve(plan: MigrationPlan | null): void; reject(error: Error): void }
   private readonly exited: Promise<void>
   private lastId = 0
   private isClosing = false
@@ -40,23 +43,29 @@ export class StoreThread {
   private endError: HoldfastError | null = null
 
   constructor(
-    data: ThreadData,
+    data: StartData,
     private readonly events: ThreadEvents,
   ) {
     this.path = data.store.path
-    let opening = { resolve: (): void => {}, reject: (_error: Error): void => {} }
+    let opening = { resolve: (_plan: MigrationPlan | null): void => {}, reject: (_error: Error): void => {} }
     this.opened = new Promise((resolve, reject) => {
       opening = { resolve, reject }
     })
     this.opened.catch(() => {}) // Prevents an unhandled rejection if no caller awaits `opened`.
     this.opening = opening
-    this.worker = startStoreThread('sqlite-store', data, (error) => this.fail(this.exitError(error))).worker
-    this.worker.on('message', (message: FromThread) => this.receive(message))
+    let markExited = (): void => {}
     this.exited = new Promise((resolve) => {
-      this.worker.once('exit', () => {
+      markExited = resolve
+    })
+    this.worker = startThread(data, {
+      onError: (error) => this.fail(this.exitError(error)),
+      onExit: () => {
         this.fail(this.exitError())
-        resolve()
-      })
+        markExited()
+      },
+    })
+    this.worker.on('message', (message) => {
+      for (const each of 'kind' in message ? [message] : decode<FromServer[]>(message)) this.receive(each)
     })
   }
 
@@ -70,9 +79,9 @@ export class StoreThread {
   }
 
   /** Throws, without sending anything, if the message contains a value that cannot be cloned. */
-  private send(message: ToThread): void {
+  private send(message: ToServer & { readonly kind: 'call' }): void {
     try {
-      this.post(message)
+      this.post({ kind: 'call', id: message.id, bytes: encode(message) })
     } catch (cause) {
       const problem = isError(cause) ? cause.message : String(cause)
       const details = { path: this.path, outcome: 'refused' }
@@ -96,11 +105,11 @@ export class StoreThread {
     this.worker.postMessage(message)
   }
 
-  private receive(message: FromThread): void {
+  private receive(message: FromServer): void {
     switch (message.kind) {
       case 'opened':
-        if (this.pending.size === 0) this.worker.unref()
-        this.opening.resolve()
+        if (this.pending.size === 0 && !this.isClosing) this.worker.unref()
+        this.opening.resolve(message.plan)
         break
       case 'openFailed':
         this.fail(fromWire(message.error))
@@ -144,3 +153,16 @@ export class StoreThread {
     this.events.ended()
   }
 }
+
+/** Runs a part of `migrate()`, which must not open the file in the application's process either. */
+function runTask(task: Task, options: ConnectionOptions): Promise<MigrationPlan | null> {
+  const events = { changed: () => {}, logPinned: () => {}, ended: () => {} }
+  const store = { ...options, path: absolutePath(options.path), namespace: '' }
+  const thread = new StoreThread({ store, task, leaseTables: [], originMs: 0 }, events)
+  return thread.opened.finally(() => thread.close())
+}
+
+export const planInThread = (path: string): Promise<MigrationPlan> =>
+  runTask('plan', { path }) as Promise<MigrationPlan>
+
+export const upgradeInThread = (options: ConnectionOptions): Promise<unknown> => runTask('upgrade', options)

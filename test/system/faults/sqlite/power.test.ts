@@ -7,6 +7,7 @@ import { Child } from '../../../support/child.ts'
 import { retryUntil } from '../../../support/event.ts'
 import { type Acknowledged, acknowledgedBy, missing } from '../../../support/power/acknowledged.ts'
 import { type Disk, type Loss, PowerCut } from '../../../support/power/power-cut.ts'
+import { signalTree } from '../../../support/process-tree.ts'
 import { miscounts } from '../../../support/sqlite/dump.ts'
 import { freshPath } from '../../../support/sqlite/support.ts'
 
@@ -41,7 +42,9 @@ async function cutUnderLoad({ disk, loss, seed }: Scene): Promise<Aftermath> {
   const children = ['A', 'B'].map((name) => new Child('settler.mjs', [url, 'power', name], power.env))
   closers.push(() => Promise.all(children.map((child) => child.kill())))
   await retryUntil((see) => see(acknowledgedBy(children).settled.size) >= 300, 'enough is settled')
-  await Promise.all(children.map((child) => child.kill()))
+  // A power failure gives the stores' processes no time to finish a commit.
+  await Promise.all(children.map((child) => signalTree(child.pid, 'SIGKILL')))
+  await Promise.all(children.map((child) => child.exited))
   await power.cut(dirname(path), loss, seed)
   // The -shm file is shared memory, which does not survive a power failure.
   rmSync(`${path}-shm`, { force: true })

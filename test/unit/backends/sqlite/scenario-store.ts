@@ -11,7 +11,7 @@ import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/in
 import { fromWire } from '#dist/src/backends/sqlite/connection/errors.js'
 import type { Call } from '#dist/src/backends/sqlite/connection/group-commit.js'
 import { StoreHost } from '#dist/src/backends/sqlite/connection/host.js'
-import type { FromThread } from '#dist/src/backends/sqlite/connection/thread-messages.js'
+import type { FromServer } from '#dist/src/backends/sqlite/connection/thread-messages.js'
 import type { SqliteStore } from '#dist/src/backends/sqlite/store.js'
 import { HoldfastError } from '#dist/src/core/errors.js'
 import type { SeededRandom } from '../../../support/simulation/random.ts'
@@ -47,13 +47,13 @@ class FrozenClock extends ManualClock {
   }
 }
 
-/** One client. It runs the logic of a store thread in the current thread. */
+/** One client. It runs the logic of a store's process in the current thread. */
 class Client implements ScenarioBackend {
   fault: Fault | null = null
   isDiskFull = false
-  private readonly make: (post: (message: FromThread) => void) => StoreHost
+  private readonly make: (post: (message: FromServer) => void) => StoreHost
   private host: StoreHost
-  private answer: FromThread | null = null
+  private answer: FromServer | null = null
 
   constructor(make: Client['make']) {
     this.make = make
