@@ -87,6 +87,8 @@ export function startHelperProcess(
   onError: ErrorListener,
 ): ChildProcess {
   return startHelper(MODULE_FLAGS, onError, (flags, env) => {
+    // No helper process uses TLS, and parsing these certificates can double the CPU time of its start.
+    delete env.NODE_EXTRA_CA_CERTS
     const [command = '', ...rest] = [...launcher, process.execPath, ...flags, ...args]
     return spawn(command, rest, { ...options, env: { ...env, ELECTRON_RUN_AS_NODE: '1' }, windowsHide: true })
   }).on('exit', (code, signal) => {
