@@ -333,7 +333,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     archive_restore: ['b1', 'cold', digestOf('part'), 'i', 'j1', 'o', 'j2'],
     archive_setting: ['1', '1.1'],
     archive_swap: ['mcold', digestOf('part'), 'new part'],
-    archive_write: ['b1', 1, '', 'hot', `${FINISHED.run}|`, `${FINISHED.head}\n`, 'l,p', 'm', 'part'],
+    archive_write: ['b1', '', 'hot', `${FINISHED.run}|`, `${FINISHED.head}\n`, 'l,p', 'm', 'part'],
     archive_write_plain: [
       'b1',
       '',
