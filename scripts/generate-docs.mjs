@@ -169,9 +169,9 @@ function warnings() {
 ${GENERATED}
 
 Holdfast writes warnings to its [log](../guides/workers.md#logs). Match on the \`code\` field, because message text
-can change. The \`docs\` field links to the code's row on this page, unless you pass your own pino logger. A warning
-about a failed background call has the [code of the error](errors.md) instead. The lines for a failed attempt
-and for a job whose parent failed report that job's outcome, and have their code in \`error.code\`.
+can change. The \`docs\` field links to the code's row on this page. A warning about a failed background call has the
+[code of the error](errors.md) instead. The lines for a failed attempt and for a job whose parent failed report that
+job's outcome, and have their code in \`error.code\`.
 
 A client logs a rate-limited code at most once per second. The \`left_out\` field of the next warning counts the skipped
 ones. That limit also covers most of the codes that are logged once.
