@@ -1,5 +1,6 @@
 // Reads the CPU time of a multi-process server from /proc, including running and exited children.
-import { readdirSync, readFileSync } from 'node:fs'
+// Also reads that of a client together with its SQLite store.
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 
 /** The value of `getconf CLK_TCK`, which is 100 on current Linux systems. */
 const TICK_MICROSECONDS = 10_000
@@ -40,4 +41,14 @@ export function cpuMicroseconds(parent) {
     if (figures !== null && figures[0] === parent) sum += own(name, figures)
   }
   return sum
+}
+
+/** The CPU time of this process and, on Linux, of the running processes of its SQLite stores. */
+export function clientCpuMicroseconds() {
+  const { user, system } = process.cpuUsage()
+  const threads = existsSync('/proc/self/task') ? readdirSync('/proc/self/task') : []
+  const children = threads.flatMap((thread) => read(`/proc/self/task/${thread}/children`)?.match(/\d+/g) ?? [])
+  const stores = children.filter((pid) => read(`/proc/${pid}/cmdline`)?.includes('sqlite-process'))
+  const ticksOf = ([, , , , , , , , , , ownUser, ownSystem]) => ownUser + ownSystem
+  return stores.reduce((sum, pid) => sum + ticksOf(stat(pid)) * TICK_MICROSECONDS, user + system)
 }

@@ -1,5 +1,6 @@
 // The producer of the `everyday` modes that enqueue from another process. Its parent calls these commands.
 import { serveCommands } from '../command-process.mjs'
+import { clientCpuMicroseconds } from '../process-cpu.mjs'
 import { enqueueAtRate, enqueueInBatches, orders, WARM_UP_JOBS } from './input.mjs'
 import { SIDES } from './sides.mjs'
 
@@ -20,12 +21,11 @@ const commands = {
     await enqueueAtRate(queue, orders(rate * settle, payloadBytes), rate)
   },
   async run() {
-    cpuAtStart = process.cpuUsage()
+    cpuAtStart = clientCpuMicroseconds()
     await (mode === 'life' ? enqueueInBatches(queue, inputs) : enqueueAtRate(queue, inputs, rate))
   },
   usage() {
-    const { user, system } = process.cpuUsage(cpuAtStart)
-    return { cpu: user + system }
+    return { cpu: clientCpuMicroseconds() - cpuAtStart }
   },
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { serveCommands } from '../command-process.mjs'
 import { machineTime } from '../machine-time.mjs'
+import { clientCpuMicroseconds } from '../process-cpu.mjs'
 import { quantile } from '../summary.mjs'
 import { enqueueAtRate, fill, orderOf, orders, WARM_UP_JOBS } from './input.mjs'
 import { SIDES } from './sides.mjs'
@@ -100,16 +101,16 @@ const commands = {
     latencies.length = 0
   },
   async run() {
-    cpuAtStart = process.cpuUsage()
+    cpuAtStart = clientCpuMicroseconds()
     const startedAt = performance.now()
     await measuredPart()
     return { elapsed: performance.now() - startedAt }
   },
   archive: () => queue.archive?.(),
   usage() {
-    const { user, system } = process.cpuUsage(cpuAtStart)
+    const cpu = clientCpuMicroseconds() - cpuAtStart
     const latency = latencies.length > 0 && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }
-    return { cpu: user + system, rss: process.memoryUsage.rss() / MB, peakRss: peakKilobytes() / 1_024, ...latency }
+    return { cpu, rss: process.memoryUsage.rss() / MB, peakRss: peakKilobytes() / 1_024, ...latency }
   },
   counts: async () => ({ completed: await queue.completed(enqueued), enqueued, handled }),
 }
