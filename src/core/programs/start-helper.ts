@@ -68,7 +68,8 @@ export const isSingleExecutable = (): boolean =>
  * as with Electron.
  */
 export function canStartRuntime(): boolean {
-  const isRuntime = /^(node|nodejs|bun|deno)(-?[\d.]+)?$/.test(basename(process.execPath))
+  // The npm package of Bun names its executable `bun.exe` on every system.
+  const isRuntime = /^(node|nodejs|bun|deno)(-?[\d.]+|\.exe)?$/.test(basename(process.execPath))
   if (!isRuntime || isSingleExecutable()) return false
   if (RUNTIME !== 'Deno') return process.permission?.has('child') ?? true
   const { permissions } = Reflect.get(globalThis, 'Deno')

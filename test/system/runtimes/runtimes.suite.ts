@@ -96,6 +96,7 @@ describe.each(RUNTIMES)('$name', ({ name, program, args, unsupported }) => {
     const cli = (...words: string[]) =>
       succeed(program, [...args, 'node_modules/holdfast/dist/src/cli/main.js', ...words], project, env)
     await cli('migrate')
+    if (store === 'sqlite') expect(await cli('doctor')).toMatch(/openedBy\W+child process/)
     const { id } = JSON.parse(await cli('enqueue', 'double', '21', '--json')) as { readonly id: string }
     await cli('work', 'cli-handlers.mjs', '--until-empty')
     expect(JSON.parse(await cli('job', id, '--json'))).toMatchObject({ state: 'completed', output: 42 })
