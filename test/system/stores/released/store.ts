@@ -119,8 +119,10 @@ async function openRedis(release: string): Promise<ReleasedStore> {
       return client.call(name, ...args.map((arg) => Buffer.from(arg, 'latin1')))
     }),
   )
-  const versions = (): Promise<(string | null)[]> =>
-    client.mget(NAMESPACES.flatMap((name) => [`hf:{${name}}:keyspace`, `hf:{${name}}:keyspace:provisional`]))
+  // A provisional version applies while the namespace has no other.
+  const versionOf = async (name: string): Promise<string | null> =>
+    (await client.get(`hf:{${name}}:keyspace`)) ?? client.get(`hf:{${name}}:keyspace:provisional`)
+  const versions = (): Promise<(string | null)[]> => Promise.all(NAMESPACES.map(versionOf))
   const before = await versions()
   return {
     url: server.url,
