@@ -146,8 +146,16 @@ CROSS JOIN LATERAL (
   LIMIT input."limit"
 ) AS page
 
+-- name: signal_try_lock
+-- Like `job_lock`, but skips the jobs that another session has locked.
+--! rows: id text
+SELECT job.seq, job.id, job.state, job.awaits, coalesce(job.signals, 0) AS signals
+FROM :input_rows
+JOIN holdfast.job AS job ON @job_by_id(input)
+FOR NO KEY UPDATE OF job SKIP LOCKED
+
 -- name: signal_add
--- Stores a signal for a job. If `wakes` is set, the suspended job is also queued.
+-- Stores signals for jobs. If `wakes` is set, the suspended job is also queued.
 --! rows: seq bigint, number integer, key text, name signal_name, value value, wakes integer
 WITH clock AS MATERIALIZED (SELECT @now_ms AS now),
 new_signals AS MATERIALIZED (
@@ -166,7 +174,10 @@ SET
   state = CASE WHEN input.wakes = 1 THEN 'queued' ELSE job.state END,
   run_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.run_at END,
   updated_at = CASE WHEN input.wakes = 1 THEN clock.now ELSE job.updated_at END
-FROM clock, new_signals AS input
+FROM clock, (
+  -- A statement can update each job only once.
+  SELECT seq, max(number) AS number, max(wakes) AS wakes, min(i) AS i FROM new_signals GROUP BY seq
+) AS input
 WHERE @job_by_seq(input)
 RETURNING input.i, clock.now
 
@@ -175,6 +186,8 @@ RETURNING input.i, clock.now
 -- signals. A job that came from another store has the key's `digest` instead.
 --! rows: id text, key text, digest text
 SELECT
+  input.id,
+  input.key,
   -- `OFFSET 0` keeps the planner from hashing the whole table.
   EXISTS (
     SELECT FROM holdfast.job_signal WHERE job_seq = job.seq AND key = ANY (ARRAY[input.key, input.digest]) OFFSET 0
@@ -219,21 +232,37 @@ RETURNING 1
 -- name: signal_lock_finished
 -- Locks a finished job that may keep a signal, so that no replay is recorded before the signal is stored.
 --! rows: id text
-SELECT archive.id
+SELECT archive.id, archive.state
 FROM unnest(:rows) AS input (id)
 JOIN holdfast.archive AS archive ON @archive_by_id(input)
 FOR NO KEY UPDATE OF archive
 
+-- name: signal_count_finished
+-- Returns how many signals a finished job has received, and the number and total size of the unconsumed ones.
+--! rows: id text
+SELECT input.id, inbox.signals, inbox.waiting, inbox.bytes
+FROM unnest(:rows) AS input (id)
+CROSS JOIN LATERAL (
+  SELECT
+    coalesce(max(archived.signal), 0) AS signals, count(archived.name) AS waiting,
+    coalesce(sum(octet_length(archived.value)), 0) AS bytes
+  FROM holdfast.archive AS archive
+  CROSS JOIN LATERAL json_to_recordset(archive.steps) AS archived (signal integer, name text, value text)
+  WHERE archived.signal IS NOT NULL AND @archive_by_id(input)
+) AS inbox
+
 -- name: signal_keep
--- Stores a signal under a failed job, whose replay will inherit it.
+-- Stores signals under failed jobs, whose replays will inherit them.
 --! rows: id text, number integer, key text, name signal_name, value value
 UPDATE holdfast.archive AS archive
-SET steps = (
-  coalesce(archive.steps::jsonb, '[]') || jsonb_build_object(
-    'signal', input.number, 'at', @now_ms, 'key', input.key, 'name', input.name, 'value', input.value
-  )
-)::json
-FROM unnest(:rows) AS input (id, number, key, name, value)
+SET steps = (coalesce(archive.steps::jsonb, '[]') || input.entries)::json
+FROM (
+  SELECT id, jsonb_agg(
+    jsonb_build_object('signal', number, 'at', @now_ms, 'key', key, 'name', name, 'value', value) ORDER BY number
+  ) AS entries
+  FROM unnest(:rows) AS kept (id, number, key, name, value)
+  GROUP BY id
+) AS input
 WHERE @archive_by_id(input)
 RETURNING 1
 

@@ -110,6 +110,12 @@ WHERE seq > @step_key(@seq_of_id, :after) AND seq < @step_key(@seq_of_id + 1, 0)
 ORDER BY seq
 LIMIT :limit
 
+-- name: signal_try_lock
+-- Reads a job that is about to get a signal. SQLite has no row locks, so it skips no job.
+SELECT seq, id, state, awaits, coalesce(signals, 0) AS signals
+FROM holdfast_job
+WHERE namespace_id = :ns AND id = :id
+
 -- name: signal_add
 -- Stores a signal for a job. If `wakes` is set, the suspended job is also queued.
 INSERT INTO holdfast_job_signal (job_seq, number, at, key, name, value)
@@ -128,6 +134,8 @@ WHERE seq = :seq
 -- Returns whether a job has already received a signal with this key, and the number and total size of its unconsumed
 -- signals. A job that came from another store has the key's `digest` instead.
 SELECT
+  :id AS id,
+  :key AS key,
   EXISTS (SELECT 1 FROM holdfast_job_signal WHERE job_seq = @seq_of_id AND key IN (:key, :digest)) AS is_known,
   count(*) AS waiting,
   coalesce(sum(octet_length(value)), 0) AS bytes
@@ -165,9 +173,19 @@ WHERE namespace_id = :ns AND id = :id
 
 -- name: signal_lock_finished
 -- Finds a finished job that may keep a signal. SQLite needs no row lock, because it has one writer at a time.
-SELECT id
+SELECT id, state
 FROM holdfast_archive
 WHERE namespace_id = :ns AND id = :id
+
+-- name: signal_count_finished
+-- Returns how many signals a finished job has received, and the number and total size of the unconsumed ones.
+SELECT
+  :id AS id,
+  coalesce(max(number), 0) AS signals,
+  count(name) AS waiting,
+  coalesce(sum(octet_length(value)), 0) AS bytes
+FROM holdfast_job_signal
+WHERE job_seq = @seq_of_id AND number > 0
 
 -- name: signal_keep
 -- Stores a signal under a failed job, whose replay will inherit it.

@@ -4,7 +4,7 @@ import type { EditResult, JobEdit } from '../../protocol/index.ts'
 import { type ChildRow, parseWaits } from '../dependencies/release.ts'
 import { type FoundRow, readObject, readState, writeObject } from '../jobs/row.ts'
 import { atomically, change, type Plan, read } from '../plan.ts'
-import type { LockedRow } from '../steps/checkpoints.ts'
+import type { LockedRow } from '../steps/signals.ts'
 
 interface EditedRow extends LockedRow {
   readonly metadata: string | null

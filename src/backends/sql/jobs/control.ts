@@ -7,7 +7,7 @@ import { finishedParentsField } from '../dependencies/child.ts'
 import { finishJobs } from '../dependencies/parent.ts'
 import { withOwnerAges } from '../maintenance/retention-owners.ts'
 import { atomically, byId, defer, type Plan, read, write, writtenItems } from '../plan.ts'
-import { type LockedRow, wake } from '../steps/checkpoints.ts'
+import { type LockedRow, wake } from '../steps/signals.ts'
 import { FINISH_DEFAULTS, type JobFinish } from './finish.ts'
 import { type FoundRow, readState } from './row.ts'
 

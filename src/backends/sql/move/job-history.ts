@@ -8,8 +8,8 @@ import type { MovedJob } from '../../protocol/index.ts'
 import { buildHistory } from '../jobs/read.ts'
 import { type AttemptRow, type JobRow, readObject, readPayload, valueText, writeObject } from '../jobs/row.ts'
 import { groupBy, type Row } from '../plan.ts'
-import { DIGEST_KEY, digestKey, REPLAY_KEY, unnamedKey } from '../steps/checkpoints.ts'
 import { readSignalName, toPostgresName } from '../steps/signal-names.ts'
+import { DIGEST_KEY, digestKey, REPLAY_KEY, unnamedKey } from '../steps/signals.ts'
 import { packed, type Reader, STEP_BITS, type Writer } from './tables.ts'
 
 type LogRow = Readonly<{ lease_epoch: number; number: number; line: string }>

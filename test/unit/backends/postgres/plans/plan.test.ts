@@ -52,6 +52,8 @@ const due = (index: number) => ({ id: `a/${JOBS - index}` })
 const waiting = (index: number) => ({ id: `d/${index + 1}` })
 const entity = (index: number) => ({ queue: 's', name: 'n', key: `s/${index + 1}` })
 const deduplicated = (index: number) => ({ name: `n${index + 1}` })
+let signalCount = 0
+const newSignal = () => ({ number: ++signalCount, key: `k${signalCount}`, name: 'n', value: '1' })
 const claim = { queues: ['a', 'b'], limit: BATCH, worker_id: 'w', nonce: 'n', lease_ms: 1000, force: 1, ordinal: 0 }
 
 /** Each hot statement with its input rows and arguments. */
@@ -79,6 +81,10 @@ const HOT: readonly (readonly [StatementName, rows: (index: number) => object, a
   ['step_find_job', found, undefined],
   ['step_list', (index) => ({ ...found(index), query: index, after: 0, bytes: 1, limit: 1 }), undefined],
   ['signal_list', (index) => ({ ...found(index), query: index }), undefined],
+  ['signal_try_lock', held, undefined],
+  ['signal_count_finished', over, undefined],
+  ['signal_keep', (index) => ({ ...over(index), ...newSignal() }), undefined],
+  ['signal_add', (index) => ({ ...newSignal(), seq: index + 1, wakes: 0 }), undefined],
   ['signal_find', (index) => ({ ...held(index), key: 'k' }), undefined],
   ['attempt_list', found, undefined],
   ['attempt_trim', held, { first: 10, newest: 50 }],

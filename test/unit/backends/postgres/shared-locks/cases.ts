@@ -321,6 +321,10 @@ const group = (change: GroupChange, ...earlier: GroupChange[]): Case<'stream.gro
 const oneJob = async (s: Scene) => ({ ids: [await s.add()] })
 const fromStart = async (s: Scene) => ({ queries: [{ id: await s.add(), after: 0 }] })
 
+const signalsTo = (...ids: readonly string[]) => ({
+  signals: ids.map((id) => ({ id, name: 'a', key: 'a', value: '1' })),
+})
+
 export const CASES: { readonly [T in MessageType]: Variants<T> } = {
   'job.enqueue': ENQUEUES,
   'job.ackAndClaim': { ...CLAIMS, ...ACK_CASES },
@@ -349,9 +353,13 @@ export const CASES: { readonly [T in MessageType]: Variants<T> } = {
   'job.expire': only(async (s) => ({ ids: [await s.completed()], state: 'completed' })),
   'job.promote': only(async (s) => ({ ids: [await s.add({ delayMs: PERIOD_MS })] }), { outcomes: ['promoted'] }),
   'job.edit': only(async (s) => ({ id: await s.add(), priority: 1 }), { outcome: 'edited' }),
-  'job.signal': only(async (s) => ({ signals: [{ id: await s.add(), name: 'a', key: 'a', value: '1' }] }), {
-    outcomes: ['stored'],
-  }),
+  'job.signal': {
+    plain: { request: async (s) => signalsTo(await s.add()), reply: { outcomes: ['stored'] } },
+    'several jobs': {
+      request: async (s) => signalsTo(await s.completed(), await s.add(), await s.add()),
+      reply: { outcomes: ['already_terminal', 'stored', 'stored'] },
+    },
+  },
   'job.linkReplays': only(async (s) => ({ links: [{ source: await s.completed(), replay: await s.add() }] })),
   'queue.purge': {
     waiting: given((s) => s.add(), purge('queued')),

@@ -70,6 +70,7 @@ const REMAINING: Readonly<Record<string, Readonly<Record<string, LockCounts>>>> 
     'job.promote: plain': { job: 2 },
     'job.edit: plain': { job: 3 },
     'job.signal: plain': { job: 1 },
+    'job.signal: several jobs': { job: 3 },
   },
   'The lock assigns work to one session, and other sessions skip the rows': {
     'job.ackAndClaim: claim with a deferred sequence': { sequence_deferred: 1 },
