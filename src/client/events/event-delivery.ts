@@ -7,17 +7,16 @@
 import type { EventService, Subscription } from '../../actors/attempt/steps/event-service.ts'
 import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import { sizeOf } from '../../backends/codec.ts'
-import type { Dependency, NewSignal, StoredJob } from '../../backends/protocol/index.ts'
-import { SMALL_WRITE_BYTES } from '../../backends/protocol/index.ts'
+import type { Dependency, StoredJob } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { addressInSignal, EVENTS_QUEUE } from '../../core/event-names.ts'
 import type { JobDefinition, JobId, Payload } from '../../core/job.ts'
 import { warnOfError } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
-import { batchesOf, chunksOf, groupBy } from '../../core/values/chunks.ts'
+import { batchesOf, groupBy } from '../../core/values/chunks.ts'
 import type { Engine } from '../../worker/engine.ts'
 import type { DefinitionContext } from '../jobs/enqueue.ts'
+import { SignalSender } from './signal-sender.ts'
 import { LIST_POLL, toSubscription, WaitLists } from './wait-lists.ts'
 
 export interface EventContext extends Pick<Engine, 'backend' | 'warn'> {
@@ -25,7 +24,6 @@ export interface EventContext extends Pick<Engine, 'backend' | 'warn'> {
 }
 
 const EVENT_POLL = triggerId('event', 'send')
-const SIGNAL_BYTES_PER_CALL = 4 * 1024 * 1024
 const CONCURRENT_EVENTS = 10
 
 export const asUndelivered = (job: JobDefinition): JobDefinition => ({
@@ -71,12 +69,27 @@ export class EventDelivery implements EventService, TriggerHandler {
     const list = await this.#lists.find(event.idempotencyKey ?? '')
     if (list !== null) {
       // The removal alone would deliver the event too, but after a crash that could take longer than `keep`.
-      const value = await this.#valueOf(event)
-      for await (const page of this.#lists.pages(list)) await this.#signal(page, value)
+      await this.#signalList(list, event)
       await this.#lists.remove([list])
     }
     await this.context.backend.ask('job.cancel', { ids: [id], force: false, retentionMs: keepMsOf(event) })
     return true
+  }
+
+  /**
+   * Records each finished page in the event, so that a retry in any process continues after it. A job that subscribes
+   * later reads the event by itself.
+   */
+  async #signalList(list: JobId, event: StoredJob): Promise<void> {
+    const { backend } = this.context
+    const sender = new SignalSender(backend, await this.#valueOf(event))
+    for await (const { subscriptions, last } of this.#lists.pages(list, String(event.metadata?.deliveredTo ?? ''))) {
+      await sender.send(subscriptions)
+      if (last === undefined || sender.hasPostponed) continue
+      const metadata = { keepMs: keepMsOf(event), deliveredTo: last }
+      await backend.ask('job.edit', { id: event.id, metadata, whenFull: 'always' })
+    }
+    await sender.finish()
   }
 
   readonly warnOfFailure = (error: unknown): void =>
@@ -100,7 +113,7 @@ export class EventDelivery implements EventService, TriggerHandler {
     return postponed
   }
 
-  /** Handles the subscriptions of a removed list. */
+  /** Handles the subscriptions of a removed list. Returns the jobs that have no room for another signal. */
   async #signalOrMove(subscriptions: readonly Subscription[]): Promise<ReadonlySet<JobId>> {
     const needed = await this.#lists.selectNeeded(subscriptions)
     const signal = needed[0]?.signal
@@ -110,30 +123,10 @@ export class EventDelivery implements EventService, TriggerHandler {
       await this.#lists.add(addressInSignal(signal), needed)
       event = await this.read(signal)
     }
-    return event === null ? new Set() : this.#signal(needed, event.value)
-  }
-
-  /** Returns the jobs that have no room for another signal. */
-  async #signal(subscriptions: readonly Subscription[], value: Payload): Promise<ReadonlySet<JobId>> {
-    const full = new Set<JobId>()
-    let pending = subscriptions.map(
-      ({ id, signal }): NewSignal => ({ id, name: signal, key: `:${signal}`, value, keepIf: 'dlq' }),
-    )
-    const bytes = sizeOf(value)
-    const whenFull = bytes <= SMALL_WRITE_BYTES ? 'always' : 'reserve'
-    while (pending.length > 0) {
-      const forwarded: NewSignal[] = []
-      for (const signals of chunksOf(pending, () => bytes, { size: SIGNAL_BYTES_PER_CALL })) {
-        const { outcomes } = await this.context.backend.ask('job.signal', { signals, whenFull })
-        signals.forEach((signal, index) => {
-          const outcome = outcomes[index]
-          if (outcome === 'full') full.add(signal.id)
-          if (typeof outcome === 'object') forwarded.push(...outcome.forwardTo.map((id) => ({ ...signal, id })))
-        })
-      }
-      pending = forwarded
-    }
-    return full
+    if (event === null) return new Set()
+    const sender = new SignalSender(this.context.backend, event.value)
+    await sender.send(needed)
+    return sender.finish()
   }
 
   /** Throws if this client lacks the codec or the blob store of the value. */

@@ -29,6 +29,12 @@ export function toSubscription(trigger: string): Subscription {
   return { id, until: Number(until), signal: Buffer.from(signal, 'base64url').toString() }
 }
 
+interface Page {
+  readonly subscriptions: readonly Subscription[]
+  /** The position from which the next page is read. The final page has none. */
+  readonly last: string | undefined
+}
+
 interface Batch {
   readonly subscriptions: Subscription[]
   readonly added: Promise<void>
@@ -80,11 +86,11 @@ export class WaitLists {
     return (await this.backend.ask('job.idempotencyOwner', { queue: EVENTS_QUEUE, key: keyOf(address) })).id
   }
 
-  async *pages(list: JobId, after = ''): AsyncGenerator<readonly Subscription[]> {
+  async *pages(list: JobId, after: string): AsyncGenerator<Page> {
     for (let last: string | undefined = after; last !== undefined; ) {
       const page = await childrenAfter(list, last, this.backend)
-      yield page.filter(isTrigger).map(toSubscription)
       last = page[CHILDREN_MAX - 1]
+      yield { subscriptions: page.filter(isTrigger).map(toSubscription), last }
     }
   }
 
@@ -100,7 +106,7 @@ export class WaitLists {
     for (const { id, children } of jobs.filter((job) => job !== null)) {
       const all = (children?.ids ?? []).filter(isTrigger).map(toSubscription)
       const last = children?.ids[CHILDREN_MAX - 1]
-      if (last !== undefined) for await (const page of this.pages(id, last)) all.push(...page)
+      if (last !== undefined) for await (const page of this.pages(id, last)) all.push(...page.subscriptions)
       lists.push({ id, all })
     }
     const needed = new Set(await this.selectNeeded(lists.flatMap(({ all }) => all)))

@@ -4,6 +4,7 @@ import { encryption } from 'holdfast/encryption'
 import { expect, it } from 'vitest'
 import { z } from 'zod'
 import type { Backend } from '#dist/src/backends/backend.js'
+import { CHILDREN_MAX, type Request } from '#dist/src/backends/protocol/index.js'
 import { retryUntil } from '../../../support/event.ts'
 import { over } from '../../../support/faulty-backend.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
@@ -16,6 +17,7 @@ const MODULE = new URL('../../../support/handlers/steps/events.mjs', import.meta
 const paid = defineEvent('order.paid', { keep: '1h' })
 const order = defineJob<string>('order')
 
+type Signals = Request<'job.signal'>
 type Run = (key: string, ctx: JobContext) => unknown
 const awaitPayment: Run = async (key, ctx) => (await ctx.waitForEvent(paid, key, { timeout: '1d' })) ?? 'unpaid'
 const run = (hf: Holdfast, handler = awaitPayment) =>
@@ -34,10 +36,10 @@ async function finish(hf: Holdfast, id: string, handler?: Run): Promise<unknown>
 }
 
 /** Calls `before` ahead of each store call. */
-const intercept = (before: (type: string) => unknown) => (backend: Backend) =>
+const intercept = (before: (type: string, request: unknown) => unknown) => (backend: Backend) =>
   over(backend, {
     call: async (type, request) => {
-      await before(type)
+      await before(type, request)
       return backend.call(type, request)
     },
   })
@@ -82,6 +84,21 @@ export function eventSuite({ harness, capabilities }: SuiteContext): void {
     expect(values).toEqual(Array(WAITERS).fill(1))
     await passHours(hf, 2)
     expect(await records(hf)).toEqual([])
+  })
+
+  it('continues an interrupted delivery after its last finished page', async () => {
+    const hf = await harness().connect()
+    await hf.enqueueMany(Array.from({ length: CHILDREN_MAX + 1 }, () => ({ job: order, input: 'a' })))
+    await run(hf)
+    let calls = 0
+    const dies = intercept((type) => type === 'job.signal' && calls++ > 0 && Promise.reject(new Error('it died')))
+    await (await harness().connect({ wrap: dies })).sendEvent(paid, 'a', 1)
+    expect(await hf.count({ state: 'queued' })).toBe(CHILDREN_MAX)
+    const sizes: number[] = []
+    const wrap = intercept((type, request) => type === 'job.signal' && sizes.push((request as Signals).signals.length))
+    await passHours(await harness().connect({ wrap }), 1)
+    expect(sizes[0]).toBe(1)
+    expect(await hf.count({ state: 'queued' })).toBe(CHILDREN_MAX + 1)
   })
 
   it('deletes abandoned subscriptions, and keeps the others', async () => {
