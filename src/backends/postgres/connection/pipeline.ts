@@ -5,6 +5,7 @@
  * A pipeline is a custom query object, like that of pg-cursor, so the application's pool needs no option or patch.
  */
 import type { Connection, CustomTypesConfig, FieldDef, PoolClient, Submittable } from 'pg'
+import { chunksOf } from '../../../core/values/chunks.ts'
 import { requestBytes } from '../../shared/transfers.ts'
 import { BinaryArray } from './binary-array.ts'
 import { type BinaryColumns, bindMessage, canReadRows, type Fields, readRows } from './binary-rows.ts'
@@ -67,6 +68,12 @@ export function canPipeline(client: PoolClient, queries: readonly DriverQuery[],
   if (allowsAnySize) return values.every((value) => isField(value) || value instanceof BinaryArray)
   return values.every(isPrimitive) && requestBytes(values) <= PARAMETER_BYTES_MAX
 }
+
+/** Splits queries that are too large for one pipeline. A query that cannot share a round trip is alone in its group. */
+export const pipelinesOf = (client: PoolClient, queries: readonly DriverQuery[]): readonly (readonly DriverQuery[])[] =>
+  chunksOf(queries, ({ values = [] }) => requestBytes(values), { size: PARAMETER_BYTES_MAX }).flatMap((chunk) =>
+    canPipeline(client, chunk) ? [chunk] : chunk.map((query) => [query]),
+  )
 
 /** `readyForQuery` is private to the driver. If it is missing, no query is sent behind another. */
 const isReady = (client: PoolClient): unknown => (client as { readyForQuery?: unknown }).readyForQuery

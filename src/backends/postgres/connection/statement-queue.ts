@@ -6,7 +6,7 @@ import type { PoolClient } from 'pg'
 import type { Clock } from '../../../core/clock.ts'
 import type { Stage } from './errors.ts'
 import { type Exchange, type Prepared, preparedName } from './exchange.ts'
-import { canPipeline, type DriverQuery, type DriverResult } from './pipeline.ts'
+import { canPipeline, type DriverQuery, type DriverResult, pipelinesOf } from './pipeline.ts'
 import type { PlanAge } from './plan-age.ts'
 
 /** A query result. `count` is the number of rows changed or returned. */
@@ -75,13 +75,11 @@ export class StatementQueue {
     if (stage === 'commit') queries.push(COMMIT)
     // No statement has locked a row while the first one is uploaded, and only COMMIT follows it.
     const isSingleStatement = begin.length > 0 && calls.length === 1 && stage === 'commit'
-    const isPipelined =
-      begin.length + queries.length > 1 &&
-      calls.every(({ statement }) => statement.isOnce !== true) &&
-      canPipeline(this.client, queries, isSingleStatement)
+    const mayShare = begin.length + queries.length > 1 && calls.every(({ statement }) => statement.isOnce !== true)
+    const isPipelined = mayShare && canPipeline(this.client, queries, isSingleStatement)
     const results = await (isPipelined
       ? this.sendTogether(begin, queries, stage)
-      : this.sendEach(begin, queries, stage))
+      : this.sendInParts(begin, queries, stage, mayShare))
     for (const [index, call] of calls.entries())
       call.reply = { rows: results[index]?.rows ?? [], count: results[index]?.rowCount ?? 0 }
     return results
@@ -97,18 +95,25 @@ export class StatementQueue {
     return results.slice(begin.length)
   }
 
-  private async sendEach(
+  /** COMMIT travels alone, so that a failure before it has a known outcome. */
+  private async sendInParts(
     begin: readonly string[],
     queries: readonly DriverQuery[],
     lastStage: Stage,
+    mayShare: boolean,
   ): Promise<readonly DriverResult[]> {
     const { exchange } = this.parts
     if (begin.length > 0) await exchange.command(this.client, begin.join('; '), 'transaction')
     const results: DriverResult[] = []
-    for (const query of queries) {
-      const stage = lastStage === 'commit' && query !== COMMIT ? 'transaction' : lastStage
-      results.push(await this.timed([query], () => exchange.sendStatement(this.client, query, stage)))
+    const statements = queries.filter((query) => query !== COMMIT)
+    const stage = lastStage === 'commit' ? 'transaction' : lastStage
+    const sendAlone = (query: DriverQuery, at: Stage): Promise<DriverResult> =>
+      this.timed([query], () => exchange.sendStatement(this.client, query, at))
+    for (const part of mayShare ? pipelinesOf(this.client, statements) : statements.map((query) => [query])) {
+      if (part.length > 1) results.push(...(await this.sendTogether([], part, stage)))
+      else results.push(await sendAlone(part[0] as DriverQuery, stage))
     }
+    if (lastStage === 'commit') results.push(await sendAlone(COMMIT, 'commit'))
     return results
   }
 
