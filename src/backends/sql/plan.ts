@@ -126,6 +126,25 @@ function* resume<T>(plan: Plan<T>, result: StepResult): Plan<T> {
   throw new HoldfastError('INTERNAL', 'a deferred plan has more than one statement')
 }
 
+/** Runs independent plans that only read. They advance side by side, so they share their round trips. */
+export function* together<T>(plans: readonly Plan<T>[]): Plan<readonly T[]> {
+  const runs = plans.map((plan) => ({ plan, current: plan.next() }))
+  while (runs.some(({ current }) => current.done !== true)) {
+    const results: Plan<StepResult>[] = []
+    for (const { current } of runs) results.push(current.done === true ? resolved(0) : yield* start(current.value))
+    for (const [index, run] of runs.entries())
+      if (run.current.done !== true) run.current = run.plan.next(yield* results[index] as Plan<StepResult>)
+  }
+  return runs.map(({ current }) => current.value as T)
+}
+
+/** Starts a step, and returns a plan that waits for its result. */
+function* start(step: Step | AtomicStep): Plan<Plan<StepResult>> {
+  if (step.kind === 'atomic' || step.isDeferred === true) return resolved(yield step)
+  const result = yield { ...step, isDeferred: true }
+  return typeof result === 'object' && 'pending' in result ? result.pending : resolved(result)
+}
+
 const wrongResultError = (name: StatementName): HoldfastError =>
   new HoldfastError('INTERNAL', `statement ${name} returned the wrong kind of result`)
 

@@ -32,10 +32,22 @@ export function* createDependencies({ dependencies }: Request<'dependency.create
   for (let tries = 0; tries < CONFLICT_RETRIES_MAX; tries += 1) {
     const { rows, lockedIds } = yield* atomically(() => register(dependencies, parentIds))
     if (lockedIds.length === 0) return { parents: dependencies.map(({ parent }) => toParentStatus(rows.get(parent))) }
-    // Wait for each locked parent while holding no other lock, which rules out a deadlock.
-    for (const id of lockedIds) yield* write('parent_mark', [{ id, waits: 1 }])
+    yield* markLocked(lockedIds)
   }
   throw concurrentChangeError(parentIds.length, 'waited for')
+}
+
+/**
+ * Waits for one locked parent at a time while holding no other lock, which rules out a deadlock. One transaction has
+ * usually locked all of them, so the others are then marked together.
+ */
+function* markLocked(lockedIds: readonly JobId[]): Plan<void> {
+  for (let ids = lockedIds; ids.length > 0; ) {
+    const [id, ...rest] = ids
+    yield* write('parent_mark', [{ id, waits: 1 }])
+    const unmarkedIds = unwrittenItems(rest, yield* write('parent_mark', rest.map(parentMarkRow)))
+    ids = (yield* checkParents(unmarkedIds)).filter(isLive).map((row) => row.id)
+  }
 }
 
 interface Registration {

@@ -199,10 +199,10 @@ function* finishRelated(
   yield* defer(change('child_drop', byId(appliedFinishes.filter(({ from }) => from === 'waiting').map(({ id }) => id))))
   const parents = appliedFinishes.filter(isParent)
   yield* defer(change('parent_finish', parents.map(withHold).map(parentRow)))
-  const resolved: ParentRow[] = []
-  for (const { id, to } of appliedFinishes)
-    if (to === 'completed')
-      resolved.push(...(yield* resolveSources({ id, replay_of: rows.get(id)?.replay_of ?? null })))
+  const completed = appliedFinishes.filter(({ to }) => to === 'completed')
+  const resolved = yield* resolveSources(
+    completed.map(({ id }) => ({ id, replay_of: rows.get(id)?.replay_of ?? null })),
+  )
   const { remainingByParent, released } = yield* notifyChildrenInline(
     parents.filter(({ to }) => to === 'completed').map(({ id }) => id),
   )
@@ -280,20 +280,26 @@ function parentRow({ id, to, isRemoval, output, ...jobFinish }: JobFinish): Row 
   }
 }
 
-/** A completed replay resolves its chain of sources. */
-function* resolveSources(replay: Replay): Plan<readonly ParentRow[]> {
-  const resolved: ParentRow[] = []
-  let current = replay
-  for (let depth = 0; depth < REPLAY_CHAIN_MAX; depth += 1) {
-    const source = current.replay_of
-    if (source === null || queueOf(source) !== queueOf(current.id)) break
-    const [sourceRow] = yield* read<SourceRow>('parent_states', [{ id: source }])
-    if (sourceRow?.state !== 'dlq' && sourceRow?.state !== 'cancelled') break
-    yield* change('parent_resolve', [{ id: source, by: replay.id }])
-    resolved.push({ id: source, state: sourceRow.state, outcome_version: RESOLVED })
-    current = sourceRow
+/** A completed replay resolves its chain of sources. All chains advance together, one source per round trip. */
+function* resolveSources(replays: readonly Replay[]): Plan<readonly ParentRow[]> {
+  const resolved = new Map<JobId, ParentRow>()
+  let chains = replays.map((job) => ({ job, by: job.id }))
+  for (let depth = 0; depth < REPLAY_CHAIN_MAX && chains.length > 0; depth += 1) {
+    const replayBySource = new Map<JobId, JobId>()
+    for (const { job, by } of chains)
+      if (job.replay_of !== null && queueOf(job.replay_of) === queueOf(job.id)) replayBySource.set(job.replay_of, by)
+    const sources = yield* read<SourceRow>('parent_states', byId([...replayBySource.keys()]))
+    chains = []
+    for (const job of sources) {
+      const { id, state } = job
+      if (state !== 'dlq' && state !== 'cancelled') continue
+      resolved.set(id, { id, state, outcome_version: RESOLVED })
+      chains.push({ job, by: replayBySource.get(id) as JobId })
+    }
+    const rows = chains.map(({ job, by }) => ({ id: job.id, by }))
+    yield* defer(change('parent_resolve', rows))
   }
-  return resolved
+  return [...resolved.values()]
 }
 
 /** Returns the parents that have pending notifications, each with the children to notify. */

@@ -3,7 +3,7 @@ import { JOB_STATES, type JobState } from '../../../core/job.ts'
 import { replayedField } from '../../../core/replayed.ts'
 import type { DueCounts, QueueStats, Reply, Request } from '../../protocol/index.ts'
 import { dueField } from '../../shared/due-counts.ts'
-import { type Plan, read } from '../plan.ts'
+import { type Plan, read, together } from '../plan.ts'
 import type { HeadRow } from '../topics/heads.ts'
 import { allHeads } from '../topics/topic.ts'
 import { readState } from './row.ts'
@@ -38,9 +38,12 @@ export function* stats({ queues, atMost, withoutFinished }: Request<'queue.stats
   for (const stateCounts of countsByQueue.values())
     for (const state of ['queued', 'waiting'] as const) stateCounts[state] = Math.min(stateCounts[state], maxCount)
   // In a topic only the partition heads can start, and `stats_count` does not report their age.
-  for (const [queue, { queued }] of countsByQueue) {
-    if ((queued === 0 && !dueByQueue.has(queue)) || oldestAgeByQueue.has(queue)) continue
-    const ages = (yield* allHeads(queue)).filter(canStart).map(({ now, run_at }) => now - run_at)
+  const withoutAge = [...countsByQueue]
+    .filter(([queue, { queued }]) => (queued > 0 || dueByQueue.has(queue)) && !oldestAgeByQueue.has(queue))
+    .map(([queue]) => queue)
+  const heads = yield* together(withoutAge.map((queue) => allHeads(queue)))
+  for (const [index, queue] of withoutAge.entries()) {
+    const ages = (heads[index] ?? []).filter(canStart).map(({ now, run_at }) => now - run_at)
     if (ages.length > 0) oldestAgeByQueue.set(queue, Math.max(...ages))
   }
   const queueStats = [...countsByQueue].map(([queue, stateCounts]): QueueStats => {

@@ -5,7 +5,7 @@
  */
 import type { Ack, AckResult, JobUpdate, LeaseRef, Reply, Request, StoredLogLine } from '../../protocol/index.ts'
 import { addChunks } from '../live-output/chunks.ts'
-import { atomically, byId, change, defer, type Plan, type Row, read, type Written, write } from '../plan.ts'
+import { atomically, byId, change, defer, type Plan, type Row, read, together, type Written, write } from '../plan.ts'
 import { addSteps } from '../steps/checkpoints.ts'
 import type { FoundRow } from './row.ts'
 
@@ -82,11 +82,11 @@ interface LineRow {
 }
 
 export function* logs({ queries }: Request<'job.logs'>): Plan<Reply<'job.logs'>> {
-  const pages: (readonly StoredLogLine[])[] = []
-  for (const { id, after, limit } of queries) {
-    const { leaseEpoch, number } = after ?? { leaseEpoch: -1, number: 0 }
-    const rows = yield* read<LineRow>('log_list', [{ id, lease_epoch: leaseEpoch, number, limit }])
-    pages.push(rows.map((row) => ({ leaseEpoch: row.lease_epoch, number: row.number, text: row.line })))
-  }
-  return { logs: pages }
+  return { logs: yield* together(queries.map(readLog)) }
+}
+
+function* readLog({ id, after, limit }: Request<'job.logs'>['queries'][number]): Plan<readonly StoredLogLine[]> {
+  const { leaseEpoch, number } = after ?? { leaseEpoch: -1, number: 0 }
+  const rows = yield* read<LineRow>('log_list', [{ id, lease_epoch: leaseEpoch, number, limit }])
+  return rows.map((row) => ({ leaseEpoch: row.lease_epoch, number: row.number, text: row.line }))
 }

@@ -4,7 +4,7 @@ import type { Reply, Request } from '../../protocol/index.ts'
 import { tokensAt } from '../../shared/limits.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { AFTER_LABELS } from '../jobs/deferred-types.ts'
-import { type Plan, read } from '../plan.ts'
+import { type Plan, read, together } from '../plan.ts'
 import { type QueueRow, storedBucket, storedLimits } from './policy-row.ts'
 
 const PARENT_SAMPLE_SIZE = 100
@@ -16,11 +16,11 @@ export function* readDemand({ queues }: Request<'queue.demand'>): Plan<Reply<'qu
     const { rate } = storedLimits(row, undefined)
     return rate === null ? [] : { queue: row.queue, tokens: tokensAt(rate, storedBucket(row), row.now) }
   })
-  const keyedQueues: string[] = []
-  for (const { queue } of rows.filter(({ by_key }) => by_key === 1)) {
-    const configured = yield* read('key_page', [{ queue, after: AFTER_LABELS, limit: 1, with_settings: 1 }])
-    if (configured.length > 0) keyedQueues.push(queue)
-  }
+  const byKey = rows.filter(({ by_key }) => by_key === 1).map(({ queue }) => queue)
+  const configured = yield* together(
+    byKey.map((queue) => read('key_page', [{ queue, after: AFTER_LABELS, limit: 1, with_settings: 1 }])),
+  )
+  const keyedQueues = byKey.filter((_, index) => configured[index]?.length === 1)
   const parents = yield* read<{ id: JobId }>('parent_list_pending', [{ limit: PARENT_SAMPLE_SIZE }])
   return { rates, keyedQueues, handoffs: parents.map(({ id }) => queueOf(id)) }
 }

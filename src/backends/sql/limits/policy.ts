@@ -11,7 +11,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { PolicyChange, QueueLimits, QueuePolicy, QueueUsage, Reply, Request } from '../../protocol/index.ts'
+import type { PolicyChange, QueueLimits, QueuePolicy, Reply, Request } from '../../protocol/index.ts'
 import { pauseAfter } from '../../shared/key-flow.ts'
 import {
   applyLimitChange,
@@ -21,7 +21,7 @@ import {
   isLimited,
   limitsClaims,
 } from '../../shared/limits.ts'
-import { atomically, byQueue, change, defer, type Plan, read } from '../plan.ts'
+import { atomically, byQueue, change, defer, type Plan, read, together } from '../plan.ts'
 import { skipLocked } from '../skip-locked.ts'
 import { type IndexKeys, KEYS_PER_BATCH, readKeyStatus } from './keys/key-status.ts'
 import {
@@ -88,8 +88,7 @@ function* readPolicies(
     row: rows.find((row) => row.queue === queue),
     rateRow: rateRows.find((row) => row.queue === queue),
   })
-  const usage: QueueUsage[] = []
-  for (const queue of usageQueues) usage.push(yield* readUsage(rowsOf(queue)))
+  const usage = yield* together(usageQueues.map((queue) => readUsage(rowsOf(queue))))
   const queues = new Set([...rows, ...rateRows].map(({ queue }) => queue).concat([...waits.keys()]))
   const policies = [...queues].map((queue) => ({ ...toPolicy(rowsOf(queue)), ...expectedWaitField(waits.get(queue)) }))
   return { policies: policies.filter((each) => each.paused || isLimited(each) || waits.has(each.queue)), usage }

@@ -21,7 +21,7 @@ import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
 import { endPauses, type PolicyDialect } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
-import { atomically, byQueue, change, type Plan, type Row, read } from '../plan.ts'
+import { atomically, byQueue, change, type Plan, type Row, read, together } from '../plan.ts'
 import { queueAndType, skipLocked, unlessLocked } from '../skip-locked.ts'
 import { pruneFeed } from '../streams/group.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
@@ -103,13 +103,10 @@ export function* skippedTypes({ queues: names }: Request<'queue.skipped'>): Plan
 
 /** Lists the types whose jobs a claim has deferred for lack of a handler. Only `limited` queues can have any. */
 function* deferredTypes(queues: readonly QueueRow[]): Plan<readonly QueueType[]> {
-  const deferred: QueueType[] = []
-  for (const { queue, limited } of queues) {
-    const limit = DEFERRED_TYPES_MAX - deferred.length
-    if (limited === 0 || limit === 0) continue
-    for (const type of yield* listDeferredTypes(queue, limit)) deferred.push({ queue, type })
-  }
-  return deferred
+  const names = queues.filter(({ limited }) => limited !== 0).map(({ queue }) => queue)
+  const types = yield* together(names.map((queue) => listDeferredTypes(queue, DEFERRED_TYPES_MAX)))
+  const deferred = names.flatMap((queue, index) => (types[index] ?? []).map((type) => ({ queue, type })))
+  return deferred.slice(0, DEFERRED_TYPES_MAX)
 }
 
 /**
@@ -122,12 +119,11 @@ function* typesOfWaitingHeads(
   topics: readonly { readonly queue: string }[],
   waitMs: number,
 ): Plan<readonly QueueType[]> {
-  const types: QueueType[] = []
-  for (const { queue } of topics) {
-    const waitingHeads = (yield* readyHeads(queue)).filter(({ now, updated_at }) => now - updated_at >= waitMs)
-    for (const type of new Set(waitingHeads.map((head) => head.type))) types.push({ queue, type })
-  }
-  return types
+  const heads = yield* together(topics.map(({ queue }) => readyHeads(queue)))
+  return topics.flatMap(({ queue }, index) => {
+    const waitingHeads = (heads[index] ?? []).filter(({ now, updated_at }) => now - updated_at >= waitMs)
+    return [...new Set(waitingHeads.map((head) => head.type))].map((type) => ({ queue, type }))
+  })
 }
 
 interface UnknownTypeRow {
