@@ -10,6 +10,7 @@ import { connect, defineJob, type Holdfast, handle } from 'holdfast'
 import { Redis, type RedisOptions } from 'ioredis'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { block } from '../../../support/block.mjs'
+import { runInProcess } from '../../../support/cli.ts'
 import { eventually, gate, rejection, retryUntil, within } from '../../../support/event.ts'
 import { expectEventually } from '../../../support/expect-eventually.ts'
 import { RedisStage } from '../../../support/redis/stage.ts'
@@ -326,6 +327,17 @@ describe('a Sentinel with a password', () => {
   it('accepts sentinelPassword', async () => {
     const { primary, sentinel } = await startWith({ password: 'a+b&c' })
     await expectStoredOn(primary, await stage.client(urlWith(sentinel, '?sentinelPassword=a+b%26c')))
+  })
+
+  it('works from the command line, which never prints the password', async () => {
+    const { sentinel } = await startWith({ password: 'sesame@sesame' })
+    const run = (password: string, ...args: string[]) =>
+      runInProcess([...args, '--url', urlWith(sentinel, `?sentinelPassword=${password}`)])
+    const enqueued = await run('sesame@sesame', 'enqueue', 'mail', '{}')
+    expect(enqueued).toMatchObject({ code: 0, stderr: expect.stringContaining('prefer HOLDFAST_URL') })
+    const commands = [['doctor'], ['doctor', '--json'], ['migrate'], ['migrate', '--json']]
+    for (const password of ['sesame@sesame', 'sesame&sesame'])
+      for (const command of commands) expect(JSON.stringify(await run(password, ...command))).not.toContain('sesame')
   })
 
   it('accepts sentinelUsername, and denies nothing to a user with the permissions of the manual', async () => {
