@@ -20,9 +20,19 @@ const stored = (queue: string, id = queue, more = {}) => ({
 })
 const accepted = (kind: string, number: number, when = AFTER) => ({ kind, number, id: kind, producer: 'p', ...when })
 
+const effect = (jobId: string, step: string, attempt: number, more = {}) => ({
+  ...{ jobId, orderId: 'order', step, attempt, key: `${jobId} ${step}`, epoch: attempt },
+  ...AFTER,
+  ...more,
+})
+
 /** The records of a run without a fault, with one job of each kind. */
 const cleanRun = () => ({
-  accepted: [accepted('plain', PLAIN), ...['workflow', 'caller', 'booking', 'cart'].map((kind) => accepted(kind, 0))],
+  accepted: [
+    accepted('plain', PLAIN),
+    ...['workflow', 'caller', 'booking', 'cart'].map((kind) => accepted(kind, 0)),
+    accepted('order', 1),
+  ],
   jobs: [
     stored('plain', 'plain', { leaseEpoch: 2 }),
     stored('workflow', 'workflow', { output: [7, 8] }),
@@ -31,6 +41,12 @@ const cleanRun = () => ({
     stored('booking'),
     stored('cart'),
     stored('tick', 'tick', { scheduledFor: 1 }),
+    stored('order', 'order', { state: 'dlq', lastFailure: { code: 'STEP_FAILED' } }),
+  ],
+  effects: [
+    ...[1, 2].map((attempt) => effect('order', 'charge', attempt)),
+    ...[1, 2].map((attempt) => effect('order', 'deliver', attempt, { epoch: 2 + attempt })),
+    ...[1, 2].map((attempt) => effect('hook', 'refund', attempt)),
   ],
   runs: [{ number: PLAIN, epoch: 2, ...AFTER }],
   acks: [{ number: PLAIN, epoch: 2, ...AFTER }],
@@ -60,6 +76,8 @@ test.each<[string, string, (run: Run, when: typeof WINDOW) => unknown]>([
   ['a second completion', 'twice', (run, when) => run.acks.push({ number: PLAIN, epoch: 1, ...when })],
   ['a repeated step', 'steps', (run, when) => run.ship.push({ number: 0, epoch: 9, ...when })],
   ['a repeated tick', 'ticks', (run, when) => run.ticks.push({ number: 1, ...when })],
+  ['a repeated try', 'effects', (run, when) => run.effects.push(effect('order', 'charge', 2, { epoch: 5, ...when }))],
+  ['a second hook job', 'hooks', (run, when) => run.effects.push(effect('other', 'refund', 1, when))],
 ])('excuses %s only inside the window of a failover', (_, rule, change) => {
   expect(brokenRules((run) => change(run, INSIDE))).toEqual([])
   expect(brokenRules((run) => change(run, AFTER))).toEqual([rule])
@@ -74,8 +92,35 @@ test.each<[string, string, (run: Run) => unknown]>([
   ['a message that was not relayed', 'entities', (run) => run.entities[0]?.audit.pop()],
   ['a second job for a tick', 'ticks', (run) => run.jobs.push(stored('tick', 'other', { scheduledFor: 1 }))],
   ['a transaction that committed twice', 'transactions', (run) => run.ledger.push({ number: 0 })],
+  [
+    'an order that has crashed too often',
+    'orders',
+    (run) => Object.assign(run.jobs.at(-1) ?? {}, { lastFailure: { code: 'CRASH_LOOP' } }),
+  ],
+  ['a try that ran twice under one lease', 'effects', (run) => run.effects.push(effect('hook', 'refund', 2))],
+  ['a skipped try', 'effects', (run) => run.effects.shift()],
+  ['a step with two keys', 'keys', (run) => Object.assign(run.effects[0] ?? {}, { key: 'other' })],
+  ['two steps with one key', 'keys', (run) => run.effects.push(effect('other', 'charge', 1, { key: 'order charge' }))],
+  ['a missing hook', 'hooks', (run) => run.effects.splice(-2)],
 ])('reports %s', (_, rule, change) => {
   expect(brokenRules(change)).toEqual([rule])
+})
+
+test('accepts an interrupted try that runs again under a new lease', () => {
+  expect(brokenRules((run) => run.effects.push(effect('hook', 'refund', 2, { epoch: 3 })))).toEqual([])
+})
+
+test('does not excuse a third completion inside the window', () => {
+  const repeat = (run: Run) => run.acks.push(...[0, 1].map((epoch) => ({ number: PLAIN, epoch, ...INSIDE })))
+  expect(brokenRules(repeat)).toEqual(['repeated'])
+})
+
+test('does not excuse the loss of a process that could not reach the old primary', () => {
+  const window = { ...WINDOW, cutOff: { pids: [7], at: 110 } }
+  const loseJobOf = (pid: number) => (run: Run) =>
+    run.accepted.push(Object.assign(accepted('workflow', 1, INSIDE), { id: 'gone', pid }))
+  expect(brokenRules(loseJobOf(8), window)).toEqual([])
+  expect(brokenRules(loseJobOf(7), window)).toEqual(['missing'])
 })
 
 /** Moves the enqueue of one kind of job into the window. */
@@ -84,6 +129,7 @@ const expose = (run: Run, kind: string) => Object.assign(run.accepted.find((each
 test.each<[string, string, string, (run: Run) => unknown]>([
   ['a lost relay', 'cart', 'entities', (run) => run.entities[0]?.audit.pop()],
   ['a lost sub-job', 'caller', 'subjobs', (run) => run.jobs.splice(3, 1)],
+  ['a cancelled sub-job', 'caller', 'stuck', (run) => Object.assign(run.jobs[3] ?? {}, { state: 'cancelled' })],
 ])('excuses %s only inside the window of a Cluster', (_, kind, rule, change) => {
   const changeInside = (run: Run) => [change(run), expose(run, kind)]
   expect(brokenRules(changeInside, { ...WINDOW, isSharded: true })).toEqual([])

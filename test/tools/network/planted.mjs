@@ -16,6 +16,7 @@ export const PLANTED = [
   { bug: 'timeout-resets-socket', name: 'late-request', setup: 'postgres-tls', rule: 'expected' },
   { bug: 'reaper-runs-periodically', name: 'vanished-owner', setup: 'redis', rule: 'expected' },
   { bug: 'redis-write-waits-for-replicas', name: 'isolated-primary', setup: 'cluster-wait', rule: 'lost' },
+  { bug: 'worker-start-checks-callers', name: 'power-cut', setup: 'cluster', rule: 'stuck' },
   // The window of a failover must not excuse the faults outside it.
   { bug: 'order', name: 'name-moves', setup: 'redis-replica', rule: 'order' },
 ]

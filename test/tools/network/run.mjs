@@ -1,10 +1,4 @@
 // Runs Holdfast on separate hosts whose network drops packets. See "Network faults" in docs/internals/testing.md.
-//
-//   npm run test:network -- [SETUP | CASE ...]        such as `sentinel`, `late-request` or `random cluster`
-//   npm run test:network -- --planted [BUG ...]       checks that the cases report each planted bug
-//   npm run test:network -- --compare                 measures Sentinel's losses beside BullMQ, and judges nothing
-//
-// `--at-once N` sets how many cases run together, and `--build DIR` tests the build of another checkout.
 import { rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -19,20 +13,37 @@ import { buildWith, PLANTED, PLANTED_FOLDER } from './planted.mjs'
 import { printComparison, printLosses, titleOf } from './report.mjs'
 import { findMissing } from './requirements.mjs'
 
+const USAGE = `npm run test:network -- [SETUP | CASE ...]    such as 'sentinel', 'late-request' or 'random cluster'
+npm run test:network -- --planted [BUG ...]   checks that the cases report each planted bug
+npm run test:network -- --compare             measures Sentinel's losses beside BullMQ, and judges nothing
+
+--at-once N   how many cases run together
+--build DIR   tests the build of another checkout`
 const SEEDS = 3
 const REPETITIONS = 3
 /** A case mostly waits for timeouts. */
 const CASES_AT_ONCE = 6
 
-const { values, positionals: names } = parseArgs({
-  allowPositionals: true,
-  options: {
+function readArguments() {
+  const options = {
+    help: { type: 'boolean', short: 'h' },
     planted: { type: 'boolean' },
     compare: { type: 'boolean' },
     'at-once': { type: 'string', default: String(CASES_AT_ONCE) },
     build: { type: 'string', default: root },
-  },
-})
+  }
+  try {
+    return parseArgs({ allowPositionals: true, options })
+  } catch (error) {
+    return fail(`${error.message}\n\n${USAGE}`)
+  }
+}
+
+const { values, positionals: names } = readArguments()
+if (values.help) {
+  console.log(USAGE)
+  process.exit(0)
+}
 
 function fail(message) {
   console.error(message)

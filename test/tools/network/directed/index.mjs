@@ -19,10 +19,9 @@ const directed = (play, ...setups) => ({
 })
 
 export const DIRECTED_CASES = {
-  'vanished-with-fewer-retries': directed(postgres.vanishedWithFewerRetries, 'postgres'),
   'vanished-sessions': directed(postgres.vanishedSessions, 'postgres'),
   'vanished-transaction': directed(postgres.vanishedTransaction, 'postgres'),
-  'vanished-with-send-timeout': directed(postgres.vanishedWithSendTimeout, 'postgres'),
+  'vanished-during-statement': directed(postgres.vanishedDuringStatement, 'postgres'),
   'failover-during-statement': directed(postgres.failoverDuringStatement, 'postgres-async'),
   'failover-between-statements': directed(postgres.failoverBetweenStatements, 'postgres-async'),
   'pool-failover': directed(postgres.poolFailover, 'postgres-async'),

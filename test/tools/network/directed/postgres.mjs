@@ -23,9 +23,9 @@ async function startBooking(scene, settings) {
   return { app, id }
 }
 
-async function expectBookedOnce({ store }, app, id, limitMs = RECOVERY_MS) {
+async function expectBookedOnce({ store }, app, id) {
   const from = now()
-  await expectWithin(limitMs, 'the booking completes', () => hasCompleted(app, id))
+  await expectWithin(RECOVERY_MS, 'the booking completes', () => hasCompleted(app, id))
   const [{ bookings }] = await store.query('SELECT bookings FROM account')
   expect(bookings === 1, `the account has ${bookings} bookings`)
   return `completed after ${seconds(now() - from)}`
@@ -39,23 +39,11 @@ export async function vanishedTransaction(scene) {
   return expectBookedOnce(scene, await startApp(scene, 'heir', { worker: BOOKER }), id)
 }
 
-/**
- * The server sends no keep-alives while a reply is unacknowledged. With default settings, the locks then remain for a
- * quarter of an hour. These two cases therefore apply the manual's remedies, which only the operator can do.
- */
-async function vanishDuringStatement(scene, settings, limitMs) {
-  const { app, id } = await startBooking(scene, { queryMs: 3_000, ...settings })
+/** The server sends no keep-alives while a reply is unacknowledged, so only the reaper can end this session in time. */
+export async function vanishedDuringStatement(scene) {
+  const { app, id } = await startBooking(scene, { queryMs: 3_000 })
   await vanish(app.host)
-  return expectBookedOnce(scene, await startApp(scene, 'heir', { worker: BOOKER }), id, limitMs)
-}
-
-export const vanishedWithSendTimeout = (scene) =>
-  vanishDuringStatement(scene, { poolUrl: scene.store.poolUrlWithSendTimeout })
-
-export async function vanishedWithFewerRetries(scene) {
-  // The setting belongs to the host's network namespace.
-  await scene.store.primary.run(['sh', '-c', 'echo 8 > /proc/sys/net/ipv4/tcp_retries2'])
-  return vanishDuringStatement(scene, {}, 2 * RECOVERY_MS)
+  return expectBookedOnce(scene, await startApp(scene, 'heir', { worker: BOOKER }), id)
 }
 
 export async function vanishedSessions(scene) {

@@ -31,6 +31,10 @@ export class Program {
     })
   }
 
+  get pid() {
+    return this.#child.pid
+  }
+
   /** Returns the events of this name that the program has reported so far. */
   events(name) {
     return this.#events.filter(({ event }) => event === name)

@@ -2,13 +2,15 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { now } from '../../stress/journal.mjs'
 import { dropOneWay, forgetFlows, loseShare, partition, vanish } from '../hosts/packets.mjs'
-import { CLIENTS } from './plan.mjs'
+import { CLIENTS, WORKERS } from './plan.mjs'
 
 const LOSS_PERCENT = 5
 /** An operator needs this long to notice that a primary is unreachable. */
 const NOTICE_MS = 3_000
 /** A replica can lack the writes of this period before its primary fails. */
 const REPLICATION_LAG_MS = 1_000
+/** A client hears of a failover within a second. If its connections are dead, a request must time out first. */
+const FOLLOW_MS = 4_000
 
 async function lasting(ms, started) {
   const heal = await started
@@ -22,7 +24,8 @@ const CLIENT_FAULTS = {
   'lost-replies': ({ hosts, store, ms }) => lasting(ms, dropOneWay(store.servers, hosts)),
   'packet-loss': ({ hosts, store, ms }) => lasting(ms, loseShare(hosts, store.servers, LOSS_PERCENT)),
   'forgotten-flows': ({ hosts }) => Promise.all(hosts.map(forgetFlows)),
-  'vanished-worker': ({ clients, fleet }) => Promise.all(clients.map((name) => fleet.replace(name))),
+  'vanished-worker': ({ clients, fleet }) => fleet.replace(clients),
+  'vanished-fleet': ({ fleet, ms }) => fleet.replace(WORKERS, ms),
   /** The block outlasts the partition, so the lease thread has to reconnect without the main thread. */
   async 'blocked-in-partition'({ clients, fleet, hosts, store, ms }) {
     for (const name of clients) fleet.get(name).send('block', ms)
@@ -36,12 +39,19 @@ async function losePrimary(store) {
   const vanishedAt = now()
   await sleep(NOTICE_MS)
   await store.replacePrimary()
-  return vanishedAt
+  return { to: vanishedAt }
 }
 
-/** Each failover returns the time after which the old primary has accepted no write. */
+/** Each failover returns the end of its window, after which no client may have written to the old primary. */
 const FAILOVERS = {
-  planned: ({ store }) => store.switchOver().then(now),
+  async planned({ store }) {
+    if (store.startSwitchOver === undefined) return { to: await store.switchOver().then(now) }
+    // The Sentinels demote the old primary much later, and the clients must not wait for that.
+    await store.startSwitchOver()
+    const to = now() + FOLLOW_MS
+    await store.retirePrimary()
+    return { to }
+  },
   vanished: ({ store }) => losePrimary(store),
   /** Every client keeps working at full speed on writes that the replica never gets. */
   async lagging({ store, ms }) {
@@ -53,13 +63,15 @@ const FAILOVERS = {
   async 'split-brain'({ clients, fleet, hosts, store, ms }) {
     const [, ...majority] = CLIENTS.filter((name) => !clients.includes(name))
     const others = store.servers.filter((server) => server !== store.primary)
+    const pids = majority.map((name) => fleet.get(name).pid)
     const heal = await partition([store.primary, ...hosts], [...others, ...fleet.hostsOf(majority)])
+    const cutOff = { pids, at: now() }
     await sleep(NOTICE_MS)
     await store.replacePrimary()
     await sleep(ms)
     await heal()
     await store.retirePrimary()
-    return now()
+    return { to: now(), cutOff }
   },
 }
 
@@ -71,7 +83,7 @@ export async function applyFaults(faults, store, fleet) {
       await sleep(atS * 1_000)
       const scene = { store, fleet, clients, hosts: fleet.hostsOf(clients), ms: forS * 1_000 }
       if (kind in CLIENT_FAULTS) await CLIENT_FAULTS[kind](scene)
-      else failover = { kind, from: now() - REPLICATION_LAG_MS, to: await FAILOVERS[kind](scene) }
+      else failover = { kind, from: now() - REPLICATION_LAG_MS, ...(await FAILOVERS[kind](scene)) }
     }),
   )
   return failover

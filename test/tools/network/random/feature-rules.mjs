@@ -8,18 +8,20 @@ const idsOf = (accepted) => new Set(accepted.map(({ id }) => id))
 const ofKind = (survivors, wanted) => survivors.filter(({ kind }) => kind === wanted)
 const completed = (survivors, kind) => ofKind(survivors, kind).filter(({ job }) => job?.state === 'completed')
 
-/** Every stored job completes, including sub-jobs, ticks and the messages between entities. */
-function* stuck({ jobs, lost, failedCallers }) {
+/** Every stored job completes, including sub-jobs, ticks and the messages between entities. An order may fail. */
+function* stuck({ jobs, lost, failedCallers, exposed, isSharded }) {
   const endedCallers = idsOf([...lost, ...failedCallers])
+  // A primary of a Cluster can forget that a sub-job has completed. Its caller has the result, and so cancels it.
+  const mayCancel = new Set([...endedCallers, ...idsOf(isSharded ? exposed : [])])
   for (const { id, queue, state, attempts, lastFailure, invokedBy } of jobs) {
-    const endedWithCaller = endedCallers.has(id) || (state === 'cancelled' && endedCallers.has(invokedBy))
-    if (state !== 'completed' && !endedWithCaller)
+    const endedWithCaller = endedCallers.has(id) || (state === 'cancelled' && mayCancel.has(invokedBy))
+    if (queue === 'order' ? !isFinished({ state }) : state !== 'completed' && !endedWithCaller)
       yield `${queue} job ${id} is ${state} after ${attempts} attempts (${lastFailure?.message ?? 'no failure'})`
   }
 }
 
 function* missing({ survivors }) {
-  for (const wanted of ['workflow', 'caller', 'booking', 'cart'])
+  for (const wanted of ['workflow', 'caller', 'booking', 'cart', 'order'])
     for (const { kind, number, job } of ofKind(survivors, wanted)) if (!job) yield `${kind} ${number} is missing`
 }
 
@@ -75,4 +77,15 @@ function* transactions({ survivors, ledger, accounts }) {
   }
 }
 
-export const FEATURE_RULES = [stuck, missing, steps, subjobs, entities, ticks, transactions]
+/** A run has one failover, which can undo each completion and each checkpoint only once. */
+function* repeated({ acks, ticks: completions, ...journals }) {
+  const results = STEPS.map((step) => [
+    `the step '${step}' of workflow`,
+    [...new Map(journals[step].map((record) => [record.epoch, record])).values()],
+  ])
+  for (const [what, records] of [['job', acks], ['the tick at', completions], ...results])
+    for (const number of repeats([...repeats(records)].map((each) => ({ number: each }))))
+      yield `${what} ${number} was completed three times`
+}
+
+export const FEATURE_RULES = [stuck, missing, steps, subjobs, entities, ticks, transactions, repeated]

@@ -2,12 +2,14 @@
 import { randomInt } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { now, openJournal } from '../../stress/journal.mjs'
+import { report } from '../hosts/program.mjs'
 
 export const STEPS = ['reserve', 'ship']
 export const SUB_JOBS = 3
 export const ACCOUNTS = 2
 /** Long enough that most faults interrupt some handler. */
 const WORK_MS = 400
+const STATEMENT_MS = 600
 /** In a Cluster of three, these names put a sub-job and an audit on another primary than the caller and the cart. */
 const QUEUES = { child: 'parts', audit: 'audits' }
 export const TABLES = `CREATE TABLE ledger (number int);
@@ -48,7 +50,10 @@ export function featureHandlers(holdfast, folder) {
     handle(booking, (number, ctx) =>
       ctx.transaction('book', async (tx) => {
         await tx.query('UPDATE account SET bookings = bookings + 1 WHERE id = $1', [number % ACCOUNTS])
-        await sleep(WORK_MS)
+        report('locked')
+        // A host can vanish during a statement or between two, and the server notices that in different ways.
+        await tx.query(`SELECT pg_sleep(${STATEMENT_MS / 1_000})`)
+        await sleep(WORK_MS / 2)
         await tx.query('INSERT INTO ledger VALUES ($1)', [number])
       }),
     ),

@@ -2,6 +2,8 @@
 import { CLIENTS, WORKERS } from './plan.mjs'
 
 const LAG = [{ kind: 'lagging', atS: 6, forS: 8 }]
+/** The primary of a Cluster that has the queue of the sub-jobs. */
+const SUB_JOB_SHARD = 1
 
 export const FIXED_PLANS = {
   // The backlog includes topic jobs, whose partitions have lost all their owners.
@@ -25,6 +27,13 @@ export const FIXED_PLANS = {
   ...Object.fromEntries(
     [0, 1, 2].map((shard) => [`lagging-shard${shard}`, { setups: ['cluster'], faults: LAG, storeOptions: { shard } }]),
   ),
+  // No worker sees the failover. In the Cluster, the primary of the sub-jobs forgets them, and their callers remain.
+  'power-cut': {
+    setups: ['cluster', 'postgres-async'],
+    faults: [...LAG, { kind: 'vanished-fleet', atS: 13, forS: 20 }],
+    storeOptions: { shard: SUB_JOB_SHARD },
+  },
+  'vanished-fleet': { setups: ['postgres'], faults: [{ kind: 'vanished-fleet', atS: 5, forS: 2 }] },
   'name-moves': { setups: ['redis-replica'], faults: [{ kind: 'vanished', atS: 8 }] },
   'primary-becomes-replica': { setups: ['redis-replica'], faults: [{ kind: 'planned', atS: 8 }] },
   'isolated-primary': {

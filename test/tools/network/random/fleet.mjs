@@ -1,14 +1,18 @@
 // The workers and producers of a run, each on its own host.
+import { setTimeout as sleep } from 'node:timers/promises'
 import { vanish } from '../hosts/packets.mjs'
 import { Program } from '../hosts/program.mjs'
-import { prepared } from '../wait.mjs'
+import { poll, prepared } from '../wait.mjs'
 import { PRODUCERS, WORKERS } from './plan.mjs'
 
 const [WORKER, PRODUCER] = ['worker.mjs', 'producer.mjs'].map((file) => new URL(file, import.meta.url))
+const LOCK_WAIT_MS = 5_000
 
 export class Fleet {
   #programs = new Map()
   #settings
+  #replacing = Promise.resolve()
+  #generation = 0
 
   constructor(settings) {
     this.#settings = settings
@@ -43,10 +47,22 @@ export class Fleet {
     return names.map((name) => this.get(name).host)
   }
 
-  /** Lets a worker's host vanish, and starts the worker on another one. */
-  async replace(name) {
-    await vanish(this.get(name).host)
-    await this.#add(name, WORKER, `${name}-new`)
+  /**
+   * Lets the hosts of these workers vanish, and starts the workers on new hosts after `downMs`. With transactional steps,
+   * it first waits briefly until one of the workers holds a lock during a statement.
+   */
+  replace(names, downMs = 0) {
+    // A worker that is still starting could not vanish.
+    this.#replacing = this.#replacing.then(async () => {
+      const countLocks = () => names.flatMap((name) => this.get(name).events('locked')).length
+      const before = countLocks()
+      if (this.#settings.poolUrl) await poll(() => countLocks() > before, LOCK_WAIT_MS, 20)
+      await Promise.all(this.hostsOf(names).map(vanish))
+      await sleep(downMs)
+      this.#generation += 1
+      await Promise.all(names.map((name) => this.#add(name, WORKER, `${name}-${this.#generation}`)))
+    })
+    return this.#replacing
   }
 
   async #add(name, file, hostName = name) {

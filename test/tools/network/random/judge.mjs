@@ -1,17 +1,19 @@
 // Judges a run with the stress checker and the feature rules.
 //
-// A failover that may lose writes has a window: from just before its start until the old primary accepts no more writes.
-// The store may have forgotten any enqueue or attempt that overlaps this window. Those records are removed and counted,
-// and every rule applies to the rest.
+// A failover that may lose writes has a window: from just before its start until the clients must have left the old
+// primary. In a split brain, it ends early for the processes that cannot reach that server. The store may have forgotten
+// any enqueue or attempt that overlaps the window of its process. Those records are removed and counted, and every rule
+// applies to the rest.
 //
 // A caller or a message whose life overlaps the window is *exposed*: the store may keep one of its writes and lose
 // another. In a Cluster, only one primary forgets, so a receiver can also differ from its sender.
 import { applyRules, check, repeats } from '../../stress/checker.mjs'
 import { KINDS } from '../../stress/workload.mjs'
 import { FEATURE_RULES } from './feature-rules.mjs'
+import { ORDER_RULES } from './order-rules.mjs'
 
 const BACKLOG_KINDS = ['plain', ...KINDS]
-const PRODUCED_QUEUES = [...BACKLOG_KINDS, 'workflow', 'caller', 'booking', 'cart']
+const PRODUCED_QUEUES = [...BACKLOG_KINDS, 'workflow', 'caller', 'booking', 'cart', 'order']
 
 function checkBacklog({ survivors, strays, runs, acks, takes, mayBeForgotten }) {
   const backlog = survivors.filter(({ kind }) => BACKLOG_KINDS.includes(kind))
@@ -27,9 +29,14 @@ function checkBacklog({ survivors, strays, runs, acks, takes, mayBeForgotten }) 
 /** The accepted jobs have the case's clock, and the stored jobs have the store's. */
 const lifeOf = ({ from, to, job }) => ({ from, to: to + (job ? job.finishedAt - job.createdAt : 0) })
 
-/** `window` is null if the run may lose nothing. */
+/** `window` is null if the run may lose nothing. Its `cutOff` has the processes for which it ends early, and that time. */
+export function overlaps(window, { from, to, pid }) {
+  if (window === null) return false
+  return to >= window.from && from <= (window.cutOff?.pids.includes(pid) ? window.cutOff.at : window.to)
+}
+
 export function judge(records, window) {
-  const mayBeForgotten = ({ from, to }) => window !== null && from <= window.to && to >= window.from
+  const mayBeForgotten = (record) => overlaps(window, record)
   const jobsById = new Map(records.jobs.map((job) => [job.id, job]))
   const accepted = records.accepted.map((each) => ({ ...each, job: jobsById.get(each.id) }))
   const survivors = accepted.filter((each) => each.job !== undefined || !mayBeForgotten(each))
@@ -51,7 +58,7 @@ export function judge(records, window) {
     isSharded: window?.isSharded,
   }
   return {
-    broken: [...checkBacklog(facts), ...applyRules(FEATURE_RULES, facts)],
+    broken: [...checkBacklog(facts), ...applyRules([...FEATURE_RULES, ...ORDER_RULES], facts)],
     accepted: accepted.length,
     lost: lost.length,
     failedCallers: failedCallers.length,

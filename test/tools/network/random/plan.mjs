@@ -31,7 +31,7 @@ function drawing(text) {
   }
 }
 
-/** Any three consecutive seeds include each kind of failover. */
+/** Any three consecutive seeds include each kind of failover. Every second seed also restarts all workers. */
 export function planOf(setup, seed, hasFailover) {
   const draw = drawing(`${setup} ${seed}`)
   const pick = (list) => list[draw(0, list.length - 1)]
@@ -41,9 +41,12 @@ export function planOf(setup, seed, hasFailover) {
     forS: draw(...DURATION_S),
     clients: candidates === WORKERS ? [pick(WORKERS)] : [...new Set([pick(candidates), pick(candidates)])],
   }))
-  if (hasFailover) {
-    const clients = [pick(WORKERS), pick(PRODUCERS)]
-    faults.push({ kind: FAILOVERS[seed % FAILOVERS.length], atS: draw(8, 20), forS: draw(5, 10), clients })
-  }
-  return { faults: faults.sort((one, other) => one.atS - other.atS), shard: draw(0, 99) }
+  const clients = [pick(WORKERS), pick(PRODUCERS)]
+  const failover = { kind: FAILOVERS[seed % FAILOVERS.length], atS: draw(8, 20), forS: draw(5, 10), clients }
+  const shard = draw(0, 99)
+  if (hasFailover) faults.push(failover)
+  // The workers vanish before they can react to the failover, so the new ones must find its damage by themselves.
+  if ((seed + drawing(setup)(0, 1)) % 2 === 0)
+    faults.push({ kind: 'vanished-fleet', atS: failover.atS + draw(0, 4), forS: draw(...DURATION_S) })
+  return { faults: faults.sort((one, other) => one.atS - other.atS), shard }
 }

@@ -5,16 +5,19 @@ import { BURST, CONNECT_OPTIONS, defineJobs, KINDS, numberOf } from '../../stres
 import { readSettings, report, serve } from '../hosts/program.mjs'
 import { retrying } from '../retrying.mjs'
 import { defineFeatures } from './features.mjs'
+import { decide, defineOrders } from './orders.mjs'
 import { PRODUCERS } from './plan.mjs'
 
 /** The jobs of the stress workload that share a key. They are sent together, so that they compete. */
 const GROUP = 5
 const INTERVAL_MS = { plain: 400, group: 8_000, feature: 2_000 }
+/** Some decisions arrive before the order waits for them, and some after it was suspended. */
+const DECISION_MS = [500, 4_000]
 
 const { entry, url, poolUrl, name } = readSettings()
 const holdfast = await import(entry)
 const hf = await holdfast.connect(url, CONNECT_OPTIONS)
-const [jobs, features] = [defineJobs(holdfast), defineFeatures(holdfast)]
+const [jobs, features] = [defineJobs(holdfast), { ...defineFeatures(holdfast), ...defineOrders(holdfast) }]
 const position = PRODUCERS.indexOf(name)
 let isStopping = false
 
@@ -47,6 +50,26 @@ async function produceGroups(kind, index) {
   await produce(kind, INTERVAL_MS.group, numbersAt, enqueuing(kind, jobs[kind]))
 }
 
+async function produceOrders() {
+  const decisions = []
+  async function decideLater(order) {
+    await sleep(DECISION_MS[decisions.length % DECISION_MS.length])
+    let from
+    await retrying(() => {
+      from = now()
+      return decide(hf, order)
+    })
+    report('decided', { ...order, from, to: now() })
+  }
+  async function send([number]) {
+    const accepted = await hf.enqueue(features.order, number, keyed('order', number))
+    decisions.push(decideLater({ id: accepted.id, number }))
+    return [accepted]
+  }
+  await produce('order', INTERVAL_MS.feature, (call) => [ownNumber(call)], send)
+  await Promise.all(decisions)
+}
+
 async function produceAll() {
   const produceFeature = (kind, send = enqueuing(kind, features[kind])) =>
     produce(kind, INTERVAL_MS.feature, (call) => [ownNumber(call)], send)
@@ -54,6 +77,7 @@ async function produceAll() {
   await Promise.all([
     produce('plain', INTERVAL_MS.plain, (call) => [backlogNumber('plain', call)], enqueuing('plain', jobs.plain)),
     ...KINDS.map(produceGroups),
+    produceOrders(),
     ...['workflow', 'caller', ...(poolUrl ? ['booking'] : [])].map((kind) => produceFeature(kind)),
     produceFeature('cart', async ([number]) => [await cart.send('add', number, keyed('cart', number))]),
   ])

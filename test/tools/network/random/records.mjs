@@ -1,9 +1,10 @@
 // Reads what a run has left in the store and in the journals.
 import { readRecords } from '../../stress/journal.mjs'
 import { defineFeatures, STEPS } from './features.mjs'
+import { readEffects } from './orders.mjs'
 import { PRODUCERS } from './plan.mjs'
 
-const HAS_OUTPUT = ['workflow', 'caller']
+const HAS_OUTPUT = ['workflow', 'caller', 'order']
 
 export async function listJobs(hf, filter) {
   const jobs = []
@@ -26,10 +27,11 @@ export async function readRun(holdfast, hf, { store, fleet, folder }) {
   const journals = ['runs', 'acks', 'takes', 'ticks', ...STEPS].map((name) => [name, readRecords(folder, name)])
   return {
     accepted: fleet.producers.flatMap((producer, index) =>
-      producer.events('accepted').map((job) => ({ ...job, producer: PRODUCERS[index] })),
+      producer.events('accepted').map((job) => ({ ...job, producer: PRODUCERS[index], pid: producer.pid })),
     ),
     jobs,
     entities,
+    effects: readEffects(folder),
     ledger: (await store.query?.('SELECT number FROM ledger')) ?? [],
     accounts: (await store.query?.('SELECT id, bookings FROM account')) ?? [],
     ...Object.fromEntries(journals),

@@ -9,15 +9,16 @@ import { applyFaults } from './faults.mjs'
 import { isFinished } from './feature-rules.mjs'
 import { defineFeatures, defineProbe, TABLES } from './features.mjs'
 import { Fleet } from './fleet.mjs'
-import { judge } from './judge.mjs'
+import { judge, overlaps } from './judge.mjs'
+import { decide } from './orders.mjs'
 import { listJobs, readRun } from './records.mjs'
 
 const FOLDER = '/run/journals'
-/** Covers the longest documented recovery: PostgreSQL notices a vanished transaction, and its job then runs again. */
+/** Covers the longest documented recovery: the reaper ends a vanished transaction, and its job then runs again. */
 const RECOVERY_MS = 90_000
 /** The producers continue for this long after the last fault, so that damage to later jobs shows. */
 const CALM_MS = 6_000
-/** After its last job, a store can still have a message to relay. Maintenance finds it at the latest. */
+/** After its last job, a store can still have a message to relay or a hook to enqueue. Maintenance finds it at the latest. */
 const RELAY_MS = 75_000
 
 async function prepare(holdfast, store) {
@@ -32,7 +33,7 @@ async function prepare(holdfast, store) {
 }
 
 /** Returns a violation for each part of the fleet that does not work again after the last fault. */
-async function recover(holdfast, hf, fleet) {
+async function recover(holdfast, hf, fleet, window) {
   const [healedAt, deadline, violations] = [Date.now(), now() + RECOVERY_MS, []]
   async function expect(what, check) {
     if (!(await poll(check, deadline - now(), 500))) violations.push(what)
@@ -49,6 +50,10 @@ async function recover(holdfast, hf, fleet) {
   await retrying(() => hf.unschedule('tick'))
   for (const producer of fleet.producers)
     await expect(`${producer.host.name} cannot enqueue`, () => producer.events('finished').length > 0)
+  // A failover can lose a signal or a cancellation like any other write. An order must not need any other one again.
+  for (const producer of fleet.producers)
+    for (const decision of producer.events('decided'))
+      if (overlaps(window, { ...decision, pid: producer.pid })) await retrying(() => decide(hf, decision))
   await poll(async () => (await listJobs(hf)).every(isFinished), deadline - now(), 2_000)
   return violations
 }
@@ -56,16 +61,17 @@ async function recover(holdfast, hf, fleet) {
 export async function runPlan({ entry, store, mayLoseIn }, faults) {
   const holdfast = await import(entry)
   await prepare(holdfast, store)
-  const fleet = new Fleet({ entry, url: store.url, poolUrl: store.poolUrlWithSendTimeout, folder: FOLDER })
+  const fleet = new Fleet({ entry, url: store.url, poolUrl: store.poolUrl, folder: FOLDER })
   await fleet.start()
   const failover = await applyFaults(faults, store, fleet)
   const window = mayLoseIn.includes(failover?.kind) ? { ...failover, isSharded: store.isSharded } : null
 
   const hf = await retrying(() => holdfast.connect(store.url, CONNECT_OPTIONS))
-  const unrecovered = await recover(holdfast, hf, fleet)
+  const unrecovered = await recover(holdfast, hf, fleet, window)
   const judgeNow = async () => judge(await readRun(holdfast, hf, { store, fleet, folder: FOLDER }), window)
-  const isRelayed = async () => (await judgeNow()).broken.every(({ rule }) => rule !== 'entities')
+  const isRelayed = async () => (await judgeNow()).broken.every(({ rule }) => rule !== 'entities' && rule !== 'hooks')
   await poll(isRelayed, RELAY_MS, 3_000)
+  if (unrecovered.length === 0) await poll(async () => (await listJobs(hf)).every(isFinished), CALM_MS, 1_000)
   const result = await judgeNow()
   if (unrecovered.length > 0) result.broken.push({ rule: 'recovery', violations: unrecovered })
   if (fleet.exits.length > 0) result.broken.push({ rule: 'exit', violations: fleet.exits })

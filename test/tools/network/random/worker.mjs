@@ -5,6 +5,7 @@ import { blockEventLoop, readSettings, report, serve } from '../hosts/program.mj
 import { openManualTransactions } from '../manual-pool.mjs'
 import { retrying } from '../retrying.mjs'
 import { defineProbe, featureHandlers } from './features.mjs'
+import { orderHandlers } from './orders.mjs'
 
 const { entry, url, poolUrl, folder, name } = readSettings()
 const holdfast = await import(entry)
@@ -12,7 +13,10 @@ serve({ block: blockEventLoop })
 
 const hf = await retrying(() => holdfast.connect(url, CONNECT_OPTIONS))
 const [backlog, features] = [recordingHandlers(holdfast, { folder, jobs: 0 }), featureHandlers(holdfast, folder)]
-features.handlers.push(holdfast.handle(defineProbe(holdfast, name), () => {}))
+features.handlers.push(
+  holdfast.handle(defineProbe(holdfast, name), () => {}),
+  ...orderHandlers(holdfast, folder),
+)
 const transactions = poolUrl ? { transaction: openManualTransactions(poolUrl) } : {}
 for (const { handlers, onCompleted } of [backlog, features]) {
   const worker = await retrying(() => hf.worker({ handlers, concurrency: 8, lease: '10s', ...transactions }))

@@ -33,8 +33,6 @@ export async function openPostgres({ standby: replication, listsHosts, hasTls, h
     url: urlOf(listsHosts ? ['a', 'b'] : ['store'], [...tls, ...(hasPooler ? ['pooler=transaction'] : [])]),
     /** The URL of the application's own pool. `pg` accepts no list of hosts. */
     poolUrl: urlOf(['store'], tls),
-    /** The same with the manual's advice for a host that vanishes before it has acknowledged a reply. */
-    poolUrlWithSendTimeout: urlOf(['store'], hasPooler ? tls : [...tls, 'options=-c%20tcp_user_timeout%3D30000']),
     servers: standby ? [primary, standby] : [primary],
     primary,
     replicas: [standby],
