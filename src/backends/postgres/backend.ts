@@ -237,6 +237,7 @@ export class PostgresBackend implements Backend {
   /** Executes a request, then notifies the workers and clients that may be waiting for its effects. */
   private async runAndNotify<T extends MessageType>(type: T, request: Request<T>): Promise<Reply<T>> {
     // The first call of a reaper's run has no decisions.
+    // @guard postgres-reaper-ends-step-sessions
     if (type === 'lease.reap' && (request as Request<'lease.reap'>).decisions.length === 0)
       await this.parts.stepSessions.endAbandoned()
     if (type === 'lease.reap' || type === 'store.maintain') await this.parts.deferred.release()

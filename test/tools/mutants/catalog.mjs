@@ -409,6 +409,12 @@ export const MUTANTS = [
     test: 'keeps an expired partition until the end of a dump that is recognized by its locks',
   },
   {
+    guard: 'postgres-reaper-ends-step-sessions',
+    change: 'drop',
+    file: 'test/system/stores/transactional/postgres-step-sessions.test.ts',
+    test: 'ends only the step whose lease is over, also if it waits for a lock',
+  },
+  {
     guard: 'postgres-partition-drop-rechecks-dump',
     change: 'drop',
     file: 'test/unit/backends/postgres/maintenance/backup.test.ts',

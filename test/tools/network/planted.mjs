@@ -17,6 +17,8 @@ export const PLANTED = [
   { bug: 'reaper-runs-periodically', name: 'vanished-owner', setup: 'redis', rule: 'expected' },
   { bug: 'redis-write-waits-for-replicas', name: 'isolated-primary', setup: 'cluster-wait', rule: 'lost' },
   { bug: 'worker-start-checks-callers', name: 'power-cut', setup: 'cluster', rule: 'stuck' },
+  { bug: 'postgres-reaper-ends-step-sessions', name: 'vanished-fleet', setup: 'postgres', rule: 'stuck' },
+  { bug: 'postgres-reaper-ends-step-sessions', name: 'vanished-during-statement', setup: 'postgres', rule: 'expected' },
   // The window of a failover must not excuse the faults outside it.
   { bug: 'order', name: 'name-moves', setup: 'redis-replica', rule: 'order' },
 ]
