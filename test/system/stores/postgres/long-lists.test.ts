@@ -155,7 +155,7 @@ it('reads the usage, demand and skipped types of many queues', async () => {
   await store.call('queue.policy', { changes: queues.map((queue) => ({ queue, maxInFlight: 1, fair: true })) })
   const { usage } = await inFewRoundTrips('queue.policy', { changes: [], usage: queues })
   expect(usage.map(({ queue }) => queue)).toEqual(queues)
-  await inFewRoundTrips('queue.demand', { queues })
+  await inFewRoundTrips('queue.demand', { queues, rateLimited: queues })
   await inFewRoundTrips('queue.skipped', { queues })
 })
 
