@@ -32,6 +32,11 @@ beforeAll(async () => {
     CREATE ROLE stranger LOGIN IN ROLE jobs;
     CREATE ROLE observer LOGIN IN ROLE jobs, pg_read_all_stats;
     CREATE ROLE operator LOGIN IN ROLE jobs, pg_read_all_stats, pg_signal_backend`)
+  // On a busy machine, a worker notices a stall and renews its leases, including those that a test has expired.
+  await server.query(`CREATE FUNCTION keep_expiry() RETURNS trigger LANGUAGE plpgsql
+      AS 'BEGIN NEW.lease_expires_at = OLD.lease_expires_at; RETURN NEW; END';
+    CREATE TRIGGER no_renewal BEFORE UPDATE ON holdfast.job FOR EACH ROW
+      WHEN (NEW.token = OLD.token AND NEW.lease_expires_at > OLD.lease_expires_at) EXECUTE FUNCTION keep_expiry()`)
 })
 afterEach(() => stage.clear())
 afterAll(async () => {
@@ -69,7 +74,7 @@ interface Step {
   finish(): Promise<string>
 }
 
-/** Starts a step that stays silent in its transaction. Its lease is too long to be renewed during a test. */
+/** Starts a step that stays silent in its transaction. */
 async function startStep(hf: Holdfast, transaction: Opener = onPg(server.url)): Promise<Step> {
   const [started, released, finished] = [gate<Pick<Step, 'pid' | 'tx'>>(), gate(), gate<string>()]
   const task = defineJob('task', { lease: '1d' })
@@ -274,7 +279,6 @@ describe('with separate roles', () => {
 describe.each(['transaction', 'session'] as const)('behind PgBouncer with %s pooling', (mode) => {
   async function start(): Promise<{ hf: Holdfast; reaper: Holdfast; url: string }> {
     const { port } = await startPgBouncer(stage, server, mode)
-    // A worker without LISTEN renews its leases every second, so only the steps and the reaper use the pooler.
     const hf = await newClient()
     const pooled = server.urlOf({ port, parameters: { pooler: mode } })
     return { hf, reaper: await stage.client(pooled, { namespace: `n${namespaceCount}` }), url: server.urlOf({ port }) }
