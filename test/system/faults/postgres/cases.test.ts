@@ -286,7 +286,7 @@ describe('many idle queues and slots', () => {
     const queues = Array.from({ length: 40 }, (_, n) => `lane-${n}`)
     const first = proxy.counters.requests
     await hf.worker({ handlers: [handle(task, () => 1)], queues, concurrency: 400 })
-    await retryUntil((see) => see(proxy.counters.requests - first) >= 4, 'the first heartbeat')
+    await retryUntil((see) => see(proxy.counters.requests - first) >= 12, 'the first heartbeat and caller check')
     const startedAt = performance.now()
     const before = proxy.counters.requests
     await retryUntil((see) => see(proxy.counters.requests - before) >= 10, 'ten queries')
