@@ -27,6 +27,25 @@ test('lists exports and their inherited members, and marks those that are deprec
   })
 })
 
+test('lists the strings of a union, and only the members that Omit and Pick leave', () => {
+  const path = join(folder, 'derived.d.ts')
+  const declarations = `/** The module. */
+    interface Base { a: 1; b: 1; c: 1 }
+    export interface Rest extends Omit<Base, 'a' | 'b'> {}
+    export type Some = Pick<Base, 'a'>
+    export type Kind = 'x' | 'y'`
+  writeFileSync(path, declarations)
+  expect(declaredNames(path).map(({ name }) => name)).toEqual([
+    'Rest',
+    'Rest.c',
+    'Some',
+    'Some.a',
+    'Kind',
+    'Kind.x',
+    'Kind.y',
+  ])
+})
+
 test('accepts a listed difference whose upgrade step exists', () => {
   expect(judge([{ name: 'a' }], { a: 'rename-a' }, ['rename-a'])).toEqual([])
 })

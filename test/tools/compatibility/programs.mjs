@@ -17,6 +17,9 @@ const PROGRAM_TESTS = [
   'test/api/limits/open-tasks.test.ts',
   'test/system/docs',
   'test/system/faults/outbox.test.ts',
+  'test/system/slow/ai-pipeline.test.ts',
+  'test/system/slow/media/media-library.test.ts',
+  'test/system/slow/nest-example.test.ts',
 ]
 /** Helpers use internals, which no release promises, so they come from the same checkout as the build. */
 const FROM_CURRENT = [
@@ -31,6 +34,7 @@ const FROM_CURRENT = [
 const FROM_RELEASE = [
   ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'docs', 'examples', 'tsconfig.json', 'tsconfig.test.json'],
   ...['test/api/types', 'test/api/limits/limit-scene.ts', 'test/support/docs', ...PROGRAM_TESTS],
+  ...['test/system/slow/media/library-server.ts', 'test/system/slow/media/samples.ts'],
 ]
 
 /** Fills an empty folder with the programs of the release and the current build. */

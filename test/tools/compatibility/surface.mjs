@@ -1,5 +1,5 @@
 // Lists the names in a build that programs, scripts and dashboards depend on.
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { Module } from '../../../scripts/api-reference/declarations.mjs'
@@ -11,17 +11,18 @@ const isPublic = ({ key, computed, accessibility }) =>
 
 const hasDeprecatedTag = (node, module) => module.docOf(node).includes('@deprecated')
 
-/** Returns the members of a class, interface or object type, including the inherited ones. */
+/** Returns the members of a class, interface or object type, including the inherited ones, or the strings of a union. */
 function membersOf(node, module, visited = new Set()) {
   if (!node || visited.has(node)) return []
   visited.add(node)
+  if (typeof node.literal?.value === 'string') return [{ name: node.literal.value, isDeprecated: false }]
   const named = node.type === 'Identifier' ? module.find(node.name) : undefined
   if (named !== undefined) return named.nodes.flatMap((each) => membersOf(each, named.module, visited))
   const own = (node.body?.body ?? node.members ?? [])
     .filter(isPublic)
     .map((member) => ({ name: member.key.name ?? member.key.value, isDeprecated: hasDeprecatedTag(member, module) }))
   const base = node.typeName ?? node.expression
-  // A generic type from elsewhere, such as `Readonly` or `Omit`, is taken to have the members of its first argument.
+  // A generic type from elsewhere, such as `Readonly`, is taken to have the members of its first argument.
   const argument = base !== undefined && module.find(base.name) === undefined ? node.typeArguments?.params[0] : null
   const parts = [
     base,
@@ -32,7 +33,11 @@ function membersOf(node, module, visited = new Set()) {
     node.typeAnnotation,
     node.id?.typeAnnotation,
   ]
-  return [...own, ...parts.flat().flatMap((part) => membersOf(part, module, visited))]
+  const members = [...own, ...parts.flat().flatMap((part) => membersOf(part, module, visited))]
+  if (base?.name !== 'Omit' && base?.name !== 'Pick') return members
+  const keys = membersOf(node.typeArguments.params[1], module).map(({ name }) => name)
+  // A `keyof` type lists no keys here.
+  return keys.length === 0 ? members : members.filter(({ name }) => keys.includes(name) === (base.name === 'Pick'))
 }
 
 /** @param {string} path A declaration file. */
@@ -96,12 +101,17 @@ export async function surfaceOf(folder) {
   const { ERROR_CODES, JOB_STATES } = await load(exports['.'].default)
   add('error code', Object.keys(ERROR_CODES))
   add('job state', JOB_STATES)
+  add('warning code', Object.keys((await load('dist/src/core/warning-codes.js')).WARNINGS))
+  add('finding', Object.keys((await load('dist/src/observe/findings/finding.js')).ADVICE))
   add('command', await commandsOf((await load('dist/src/cli/dispatch.js')).dispatch))
 
   const { createRoutes } = await load('dist/src/dashboard/server/server.js')
   // The routes read their data source only when they handle a request. A client cannot see the name of a parameter.
   const routes = Object.keys(createRoutes({})).map((route) => route.replaceAll(/:\w+/g, '*'))
   add('route', routes)
+  for (const file of readdirSync(join(folder, 'dist/src/dashboard')).filter((name) => name.endsWith('api.d.ts')))
+    for (const { name, isDeprecated } of declaredNames(join(folder, 'dist/src/dashboard', file)))
+      add(`declaration of dashboard/${file}:`, [name], isDeprecated)
 
   const { METRICS } = await load('dist/src/observe/metrics/metric-list.js')
   for (const [name, { type, labels, help }] of Object.entries(METRICS))
