@@ -33,7 +33,7 @@ async function rate(dist, path, inFlight) {
     ...{
       id: `default/${ulid()}`,
       type: 'noop',
-      lane: 'default',
+      queue: 'default',
       payload: `"${'x'.repeat(98)}"`,
       priority: 0,
       runAt: null,

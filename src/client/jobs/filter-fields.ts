@@ -1,7 +1,7 @@
 /** Reads the objects of a job filter. A condition that went unread would select more jobs than the caller asked for. */
 import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { refuseUnknownKeys, show } from '../../core/options/config.ts'
-import { fieldNames, memberNames } from '../../core/options/member-names.ts'
+import { show } from '../../core/options/config.ts'
+import { memberNames, refuseUnknownFields } from '../../core/options/member-names.ts'
 
 const tagOf = (value: unknown): string => Object.prototype.toString.call(value).slice('[object '.length, -1)
 
@@ -26,7 +26,7 @@ const expectedObject = (field: string, example: string, value: unknown): Holdfas
 /** Returns a plain copy that is safe to spread. It includes the known fields that are getters or inherited. */
 export function readFilterFields<T extends object>(filter: T, known: ReadonlySet<string>, field: string): T {
   if (!isObject(filter) || isOpaque(filter)) throw expectedObject(field, "{ state: 'scheduled' }", filter)
-  refuseUnknownKeys(fieldNames(filter), known, field)
+  refuseUnknownFields(filter, known, field)
   const fields = [...known].filter((name) => name in filter).map((name) => [name, Reflect.get(filter, name)])
   // A method is not a condition, whatever its name. Only a builder has nothing else, and its methods fail validation.
   const values = fields.filter(([, value]) => typeof value !== 'function')

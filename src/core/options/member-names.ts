@@ -1,4 +1,5 @@
 /** Lists the members that an object has besides its enumerable ones, for checks that must not miss a restriction. */
+import { refuseUnknown, refuseUnknownKeys } from './config.ts'
 
 /** Includes getters, methods and inherited fields. `Object.prototype` is found by name, because Jest has a second one. */
 export function memberNames(value: object | null): readonly (string | symbol)[] {
@@ -7,10 +8,11 @@ export function memberNames(value: object | null): readonly (string | symbol)[] 
   return [...ownNames, ...memberNames(Object.getPrototypeOf(value))]
 }
 
-/** Returns every name that could hold a setting: the object's keys, and its other members except methods. */
-export const fieldNames = (value: object): readonly string[] => [
-  ...Object.keys(value),
-  ...memberNames(value)
+/** Like `refuseUnknown`, but a getter or an inherited field counts as a key too. A method does not. */
+export function refuseUnknownFields(value: unknown, known: ReadonlySet<string>, field: string): void {
+  refuseUnknown(value, known, field)
+  const unknownFields = memberNames(value as object)
     .filter((name) => typeof name === 'string')
-    .filter((name) => typeof Reflect.get(value, name) !== 'function'),
-]
+    .filter((name) => !known.has(name) && typeof Reflect.get(value as object, name) !== 'function')
+  refuseUnknownKeys(unknownFields, known, field)
+}

@@ -25,11 +25,20 @@ test.each(['list', 'count', 'cancelMany', 'retryNowMany', 'replayMany', 'redrive
   },
 )
 
-test('workers and retention reject an unknown option', async () => {
+test.each([
+  ['a field', (lanes) => ({ lanes })],
+  ['an inherited field', (lanes) => Object.create({ lanes })],
+  ['a getter', (lanes) => Object.create(Object.defineProperty({}, 'lanes', { get: () => lanes }))],
+])('workers and retention reject an unknown option that is %s', async (_, create) => {
   const hf = await open()
-  await expect(hf.worker({ handlers, lanes: ['mail'] })).rejects.toMatchObject(rejectionOf('lanes'))
-  await expect(hf.runUntilEmpty({ handlers, lanes: ['mail'] })).rejects.toMatchObject(rejectionOf('lanes'))
-  await expect(open({ retention: { lanes: { mail: {} } } })).rejects.toMatchObject(rejectionOf('lanes'))
+  const options = Object.assign(create(['mail']), { handlers })
+  await expect(hf.worker(options)).rejects.toMatchObject(rejectionOf('lanes'))
+  await expect(hf.runUntilEmpty(options)).rejects.toMatchObject(rejectionOf('lanes'))
+  await expect(open({ retention: create({ mail: {} }) })).rejects.toMatchObject(rejectionOf('lanes'))
+})
+
+test('maintain rejects an unknown option', async () => {
+  await expect((await open()).maintain({ lanes: ['mail'] })).rejects.toMatchObject(rejectionOf('lanes'))
 })
 
 test.each(['jobs', 'causes', 'types/task'])('GET %s rejects an unknown parameter', async (route) => {
