@@ -186,3 +186,14 @@ export const announce = (
   gone: readonly string[] = [],
 ): Promise<{ readonly recorded: number }> =>
   backend.call('worker.heartbeat', { workers, stoppedWorkerIds: gone, forgetAfterMs: 300_000 })
+
+/** Registers a worker that owns partitions of the topic, but never claims a job. */
+export async function announceOwner(backend: Backend, id: string, topic: string): Promise<void> {
+  const record = { topics: [topic], concurrency: 6 }
+  await backend.call('worker.heartbeat', {
+    workers: [heartbeatOf(id, { queues: [topic], ...record })],
+    stoppedWorkerIds: [],
+    forgetAfterMs: 300_000,
+    member: { record: JSON.stringify(record), since: 0, locks: [], unlocks: [], lockMs: 60_000 },
+  })
+}

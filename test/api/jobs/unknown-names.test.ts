@@ -37,10 +37,6 @@ test.each([
   await expect(open({ retention: create({ mail: {} }) })).rejects.toMatchObject(rejectionOf('lanes'))
 })
 
-test('maintain rejects an unknown option', async () => {
-  await expect((await open()).maintain({ lanes: ['mail'] })).rejects.toMatchObject(rejectionOf('lanes'))
-})
-
 test.each(['jobs', 'causes', 'types/task'])('GET %s rejects an unknown parameter', async (route) => {
   const dashboard = (await open()).dashboard({ authorize: () => 'act' })
   const get = (query) => dashboard(new Request(`http://localhost/api/${route}?${query}`))

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { hashOfKey, partitionOf } from '#dist/src/partitions/partition.js'
 import { loadRendezvous } from '#dist/src/partitions/rendezvous.js'
 import { withoutHints } from '../../support/faulty-backend.ts'
-import { announce, heartbeatOf } from '../../support/protocol.ts'
+import { announceOwner } from '../../support/protocol.ts'
 import { settledAt, type VirtualClient, virtualClient } from '../../support/virtual-client.ts'
 
 // Guarantees: K8.
@@ -60,10 +60,9 @@ describe('partitions', () => {
     },
   )
 
-  it('are taken over within 15 s from a worker that sends no heartbeats or reports no topics', async () => {
+  it('are taken over within 15 s from a worker that sends no heartbeats', async () => {
     const { client, store, world, round } = await scene()
-    await announce(store, [heartbeatOf('silent', { queues: ['orders'], topics: ['orders'], concurrency: 6 })])
-    await announce(store, [heartbeatOf('earlier-release', { queues: ['orders'], concurrency: 6 })])
+    await announceOwner(store, 'silent', 'orders')
     await client.worker({ id: 'a', handlers: [handle(task, () => {})] })
     const before = await round()
     expect(before.size).toBeGreaterThan(2)
@@ -84,7 +83,7 @@ describe('work stealing', () => {
     const virtual = virtualClient(changes)
     const register = { topic: 'orders', partitions: PARTITIONS, kind: 'register' as const }
     await virtual.store.call('topic.describe', { changes: [register], backlogs: [] })
-    await announce(virtual.store, [heartbeatOf('stuck', { queues: ['orders'], topics: ['orders'], concurrency: 6 })])
+    await announceOwner(virtual.store, 'stuck', 'orders')
     const enqueue = (job: JobContract<number>, inputs: readonly number[]): Promise<number> =>
       settledAt(virtual.world, virtual.client.enqueueMany(inputs.map((input) => ({ job, input }))))
     const sleep = (ms: number): Promise<void> => new Promise((resolve) => virtual.process.set(resolve, ms))

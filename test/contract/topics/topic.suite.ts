@@ -8,12 +8,11 @@ import { codeOf, eventually, gate, nextEvent, within } from '../../support/event
 import { expectEventually } from '../../support/expect-eventually.ts'
 import {
   ACKS,
-  announce,
+  announceOwner,
   claim,
   claimOne,
   claimResultOf,
   complete,
-  heartbeatOf,
   progress,
   release,
   requeue,
@@ -66,8 +65,8 @@ const KEYS = [0, 1, 2, 3].map((partition) => keyIn(partition))
 /** Registers the workers first, so that they share the topic from their first claim. They never poll during a test. */
 async function sharedTopic(harness: Harness, ids: readonly string[]) {
   const hf = await harness.connect({ topics })
-  const beats = ids.map((id) => heartbeatOf(id, { queues: ['orders'], topics: ['orders'], concurrency: 6 }))
-  await announce(await harness.raw(), beats)
+  const raw = await harness.raw()
+  for (const id of ids) await announceOwner(raw, id, 'orders')
   const join = async (options: WorkerOptions) =>
     harness.worker(await harness.connect({ topics }), { poll: '1m', ...options })
   return { hf, join }
