@@ -8,7 +8,9 @@ import { clientInternals } from '../../../client/client-internals.ts'
 import { ignoreMissingJob } from '../../../client/entities/chat-deletion.ts'
 import type { EntityRef } from '../../../client/entities/entity-client.ts'
 import { isTerminal, type JobId, type JobRecord, type JobState } from '../../../core/job.ts'
+import { LIMITS } from '../../../core/options/config.ts'
 import type { AnyEntity } from '../../../definitions/entity.ts'
+import { retry } from '../../../definitions/retry-policy.ts'
 import { parseHeader } from '../../../rules/entities/header.ts'
 import { FAILED, readStored } from '../event-stream.ts'
 import type { Part, UiMessage } from '../sdk.ts'
@@ -29,6 +31,8 @@ const REREAD_MS_MAX = 500
 /** A worker ends a cancelled job within its `killGrace`. After this time, it has probably crashed. */
 const STOP_WAIT_MS = 10_000
 const STOP_POLL_MS_MAX = 200
+/** A write calls no model, so it is safe to repeat. Under a chat's `retry.none()`, one crash would lose it. */
+const WRITE_RETRY = retry.fixed(LIMITS.attempts, '2s')
 
 interface OpenChat {
   /** Includes the changes that still wait for a worker. */
@@ -210,6 +214,7 @@ export class StoredChat {
     const options = {
       idempotencyKey: `${type}:${turn}`,
       ...(type === 'answer' && { metadata: { chatTurn: turn } }),
+      ...(type === 'write' && { retry: WRITE_RETRY }),
     }
     return (await this.#ref.send(type, message, options)).id
   }
