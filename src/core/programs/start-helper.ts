@@ -25,6 +25,9 @@ const THREAD_FLAGS = [
   /^--((experimental-)?permission|allow-(addons|child-process|fs-|net|worker)|no-addons)/,
 ]
 
+/** On Linux, a thread that starts after a package upgrade has replaced the executable gets its path with this suffix. */
+const RUNTIME_PATH = process.execPath.replace(/ \(deleted\)$/, '')
+
 type ErrorListener = (error: Error) => void
 
 function startHelper<Helper extends NodeJS.EventEmitter>(
@@ -69,11 +72,11 @@ export const isSingleExecutable = (): boolean =>
  */
 export function canStartRuntime(): boolean {
   // The npm package of Bun names its executable `bun.exe` on every system.
-  const isRuntime = /^(node|nodejs|bun|deno)(-?[\d.]+|\.exe)?$/.test(basename(process.execPath))
+  const isRuntime = /^(node|nodejs|bun|deno)(-?[\d.]+|\.exe)?$/.test(basename(RUNTIME_PATH))
   if (!isRuntime || isSingleExecutable()) return false
   if (RUNTIME !== 'Deno') return process.permission?.has('child') ?? true
   const { permissions } = Reflect.get(globalThis, 'Deno')
-  return permissions.querySync({ name: 'run', command: process.execPath }).state === 'granted'
+  return permissions.querySync({ name: 'run', command: RUNTIME_PATH }).state === 'granted'
 }
 
 interface ProcessOptions extends Pick<SpawnOptions, 'stdio' | 'detached' | 'timeout'> {
@@ -90,7 +93,7 @@ export function startHelperProcess(
   return startHelper(MODULE_FLAGS, onError, (flags, env) => {
     // No helper process uses TLS, and parsing these certificates can double the CPU time of its start.
     delete env.NODE_EXTRA_CA_CERTS
-    const [command = '', ...rest] = [...launcher, process.execPath, ...flags, ...args]
+    const [command = '', ...rest] = [...launcher, RUNTIME_PATH, ...flags, ...args]
     return spawn(command, rest, { ...options, env: { ...env, ELECTRON_RUN_AS_NODE: '1' }, windowsHide: true })
   }).on('exit', (code, signal) => {
     if (code !== 0) onError(new Error(signal === null ? `it exited with code ${code}` : `it was killed by ${signal}`))

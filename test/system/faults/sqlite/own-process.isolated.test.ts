@@ -1,6 +1,10 @@
 /** Tests that the store's process protects the file from the application, and survives what can happen to a process. */
-import { copyFileSync, existsSync, writeFileSync } from 'node:fs'
+import { execFile } from 'node:child_process'
+import { copyFileSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import Database from 'better-sqlite3'
 import { connect, defineJob, type Holdfast, inThread, retry } from 'holdfast'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -193,6 +197,22 @@ describe('a disturbed start', () => {
     ['the system refuses the first processes', 'rrr'],
   ])('connects through a child process if %s', async (_, forks) => {
     expect(await said(await startWith(forks), 'openedBy')).toBe('child process')
+  })
+
+  it("connects through a child process after an upgrade has replaced Node's executable", async () => {
+    const path = freshPath()
+    const folder = `${path}.bin`
+    mkdirSync(folder)
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const node = join(folder, 'node')
+    copyFileSync(process.execPath, node)
+    const upgrade = `const { rmSync, symlinkSync } = require('node:fs')
+      rmSync(process.execPath)
+      symlinkSync(${JSON.stringify(process.execPath)}, process.execPath)`
+    writeFileSync(join(folder, 'upgrade.cjs'), upgrade)
+    const app = fileURLToPath(new URL('../../../support/children/sqlite-app.mjs', import.meta.url))
+    const { stdout } = await promisify(execFile)(node, ['-r', join(folder, 'upgrade.cjs'), app, 'health', path, 'same'])
+    expect(stdout).toBe('openedBy "child process"\n')
   })
 
   it('fails instead of opening the file in a thread if the system keeps refusing', async () => {
