@@ -31,10 +31,10 @@ export interface AsynchronousTransaction {
   /** Set if `execute` still runs a statement after the transaction has ended, which then commits on its own. */
   readonly canOutliveTransaction?: boolean
   /**
-   * Set if the reaper must not close the connection. A later statement of the transaction would throw an uncaught
-   * error, or commit by itself on the pool's next connection.
+   * Returns true if the driver is known to fail every later statement of a transaction that has lost its connection.
+   * Only then may the reaper close that connection. `postgres` can commit such a statement on the pool's next connection.
    */
-  readonly mustKeepConnection?: boolean
+  readonly mayCloseConnection?: () => boolean | PromiseLike<boolean>
   /** Set if the library accepts a statement while another is pending, and runs them in order. */
   readonly isPipelined?: boolean
   /** Set if `execute` accepts several statements in one text, provided that it has no parameters. */

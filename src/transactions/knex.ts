@@ -15,11 +15,13 @@ export function adaptKnex(value: unknown): CallerTransaction | null {
   const name = String(memberOf(memberOf(value, 'client'), 'dialect'))
   const dialect = Object.hasOwn(DIALECTS, name) ? DIALECTS[name] : undefined
   if (dialect === undefined) throw refuse(`unsupported Knex dialect ${name}; use PostgreSQL or SQLite`)
+  const isOnPg = memberOf(memberOf(value, 'client'), 'driverName') === 'pg'
   const finished = memberOf(value, 'executionPromise')
   return {
     dialect,
     isSynchronous: false,
-    acceptsScripts: memberOf(memberOf(value, 'client'), 'driverName') === 'pg',
+    acceptsScripts: isOnPg,
+    mayCloseConnection: () => isOnPg,
     requireOpen: () => {
       if (isCompleted() === true) throw refuse('the transaction has already ended')
     },

@@ -23,6 +23,7 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
     isSynchronous: false,
     requireOpen: () => {},
     probe: () => null,
+    mayCloseConnection: () => isOnPg(value),
     execute: async (text, values) => {
       try {
         return rowsOf(await executeQuery(compiled(text, values)))
@@ -33,6 +34,12 @@ export function adaptKysely(value: unknown): CallerTransaction | null {
       }
     },
   }
+}
+
+/** Kysely does not expose its driver. The class of the connection tells its own dialect for `pg` from all others. */
+async function isOnPg(kysely: unknown): Promise<boolean> {
+  const provideConnection = methodOf(methodOf(kysely, 'getExecutor')?.(), 'provideConnection')
+  return (await provideConnection?.(async (connection: object) => connection.constructor.name)) === 'PostgresConnection'
 }
 
 /** Kysely's message for a finished transaction. The error has no code to match on. */

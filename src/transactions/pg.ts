@@ -30,6 +30,7 @@ export function adaptPg(value: unknown): CallerTransaction | null {
     probe: () => (isKnownOpen() ? null : oneAtATime(value as object, probeIfNeeded)),
     execute: (text, values) => oneAtATime(value as object, () => execute(text, values)),
     onEnd: (listener) => onEnd(value as object, listener),
+    mayCloseConnection: () => true,
     listenForErrors: () => listenForErrors(value),
   }
 }

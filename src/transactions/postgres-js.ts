@@ -14,7 +14,6 @@ export function adaptPostgresJs(value: unknown): CallerTransaction | null {
     dialect: 'postgres',
     isSynchronous: false,
     canOutliveTransaction: true,
-    mustKeepConnection: true,
     isPipelined: true,
     acceptsScripts: true,
     requireOpen: () => {},

@@ -10,6 +10,12 @@ const FINISHED_CODE = 'P2028'
 /** Prisma's messages start with a code excerpt and end with the reason. */
 const lastLine = (error: unknown): string => String(memberOf(error, 'message')).trim().split('\n').at(-1) ?? ''
 
+/** A client without an adapter uses Prisma's own engine. */
+function hasOfficialDriver(client: unknown): boolean {
+  const adapter = memberOf(memberOf(client, '_engineConfig'), 'adapter')
+  return adapter === undefined || String(memberOf(adapter, 'adapterName')).startsWith('@prisma/')
+}
+
 export function adaptPrisma(value: unknown): CallerTransaction | null {
   const queryRaw = methodOf(value, '$queryRawUnsafe')
   if (queryRaw === null) return null
@@ -24,6 +30,7 @@ export function adaptPrisma(value: unknown): CallerTransaction | null {
     isSynchronous: false,
     requireOpen: () => {},
     probe: () => null,
+    mayCloseConnection: () => hasOfficialDriver(value),
     execute: async (text, values) => {
       try {
         return rowsOf(await queryRaw(text, ...values))

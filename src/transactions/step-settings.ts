@@ -13,7 +13,7 @@ export async function applySettings(
   open: OpenTransaction,
   { name, connectionCheck, keepAlive }: StepSettings,
 ): Promise<void> {
-  const others = caller.mustKeepConnection ? connectionCheck : [name, ...connectionCheck]
+  const others = (await caller.mayCloseConnection?.()) ? [name, ...connectionCheck] : connectionCheck
   if (keepAlive.length === 0 || (await hasBetterKeepAlive(caller, open, keepAlive))) {
     await executeAll(caller, others)
     return

@@ -66,14 +66,10 @@ export function openersOn(stage: Stage) {
       return (work) => db.$transaction(work)
     },
     'a custom handle': (url) =>
-      onPg(
-        url,
-        (client) => ({
-          dialect: 'postgres',
-          execute: async (text: string, values: unknown[]) => (await client.query(text, values)).rows,
-        }),
-        listening(poolAt(url)),
-      ),
+      onPg(url, (client) => ({
+        dialect: 'postgres',
+        execute: async (text: string, values: unknown[]) => (await client.query(text, values)).rows,
+      })),
   }
 
   return { poolAt, onPg, libraries }

@@ -1,5 +1,6 @@
 /** Tests which sessions the reaper ends. The server's clock is frozen, and moves only when a test advances it. */
 import { defineJob, type Holdfast, handle } from 'holdfast'
+import { Kysely, PostgresDialect } from 'kysely'
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { ServerClock } from '../../../support/clock/server-clock.ts'
@@ -116,7 +117,9 @@ const expectEnded = async ({ pid }: Step): Promise<void> =>
 const expectAlive = async ({ tx, pid }: Step): Promise<void> =>
   expect(Number(await ask(tx, 'SELECT pg_backend_pid()'))).toBe(pid)
 
-describe.each(Object.entries(libraries).filter(([name]) => name !== 'postgres'))('a step with %s', (_, openAt) => {
+const { postgres: onPostgresJs, 'a custom handle': onHandle, ...librariesOnPg } = libraries
+
+describe.each(Object.entries(librariesOnPg))('a step with %s', (_, openAt) => {
   // Vitest fails the run if the lost connection causes an uncaught error.
   it('loses its session and its locks once its lease is over, and its process survives', async () => {
     const hf = await newClient()
@@ -130,9 +133,29 @@ describe.each(Object.entries(libraries).filter(([name]) => name !== 'postgres'))
   })
 })
 
-it('ends no step with `postgres`, whose later writes would commit outside the transaction', async () => {
+/** Like `kysely-postgres-js`, this dialect has connections of its own class. */
+function onOtherKyselyDialect(url: string): Opener {
+  const pool = poolAt(url)
+  const acquireConnection = async () => {
+    const client = await pool.connect()
+    return { client, executeQuery: ({ sql, parameters }) => client.query(sql, [...parameters]) }
+  }
+  const dialect = new PostgresDialect({ pool })
+  const driver = Object.assign(dialect.createDriver(), {
+    acquireConnection,
+    releaseConnection: async ({ client }) => client.release(),
+  })
+  const db = new Kysely({ dialect: Object.assign(dialect, { createDriver: () => driver }) })
+  return (work) => db.transaction().execute(work)
+}
+
+it.each([
+  ['`postgres`', onPostgresJs],
+  ['a custom handle', onHandle],
+  ['another Kysely dialect', onOtherKyselyDialect],
+])('ends no step with %s, whose later writes could commit outside the transaction', async (_, openAt) => {
   const hf = await newClient()
-  const step = await startStep(hf, libraries.postgres?.(server.url))
+  const step = await startStep(hf, openAt?.(server.url))
   await expire(step)
   await reapAfterSilence(hf)
   await expectAlive(step)
