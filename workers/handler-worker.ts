@@ -3,20 +3,15 @@
  * It never throws, so a rejection on the main thread means that the thread died. `src/actors/pool/handler-thread.ts`
  * starts it through piscina.
  */
+
 import { MessageChannel, parentPort, workerData } from 'node:worker_threads'
 import { decodeRun, type RunMessage } from '../src/actors/pool/run-message.ts'
+import type { StoreThreadRequest } from '../src/backends/sqlite/connection/thread-messages.ts'
 import { START_STORE_THREAD } from '../src/core/programs/start-helper.ts'
 import { RUNTIME } from '../src/core/runtime.ts'
 import type { PortMessage, RunReply } from './handler-protocol.ts'
 import { MainChannel } from './main-channel.ts'
-import type {
-  DeclinedMessage,
-  MemberData,
-  MemberReply,
-  MemberRequest,
-  StoreThreadRequest,
-  ThreadCommand,
-} from './member-protocol.ts'
+import type { DeclinedMessage, MemberData, MemberReply, MemberRequest, ThreadCommand } from './member-protocol.ts'
 import { ModuleLoader } from './module-loader.ts'
 import { ModuleRunner } from './module-runner.ts'
 import { watchAddons } from './native-addons.ts'

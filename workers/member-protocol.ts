@@ -2,7 +2,6 @@
  * The messages that control the life of a pool member, which is a handler thread or process: loading modules, reporting
  * programs and ending. `handler-protocol.ts` has the messages of attempts.
  */
-import type { ThreadData } from '../src/backends/sqlite/connection/thread-messages.ts'
 import type { Failure } from '../src/core/job.ts'
 import type { MetricReading } from '../src/core/prom-metrics.ts'
 import type { ProcessLimits } from '../src/core/values/value-limits.ts'
@@ -73,13 +72,6 @@ export type ProgramMessage =
   | { readonly type: 'programExited'; readonly pid: number; readonly wasKilled: boolean }
   | { readonly type: 'browserFolder'; readonly path: string }
   | { readonly type: 'programSignalled' }
-
-/** A client in a handler thread needs a SQLite store thread. `file` is the entry point of that client's Holdfast. */
-export interface StoreThreadRequest {
-  readonly type: 'startStoreThread'
-  readonly file: string
-  readonly data: Required<Omit<ThreadData, 'isOpen'>>
-}
 
 /** A thread has loaded the package `addon`, which can abort the process when the thread is terminated. */
 export interface AddonMessage {

@@ -5,7 +5,6 @@
 
 import { createHash } from 'node:crypto'
 import { isTerminal, type JobId } from '../../../core/job.ts'
-import { sizeOf } from '../../codec.ts'
 import {
   type NewSignal,
   outcomeWhenFinished,
@@ -172,7 +171,7 @@ class Inbox {
     const { key, name, value } = delivery
     this.keys.add(key)
     this.waiting += 1
-    this.bytes += sizeOf(value)
+    this.bytes += Buffer.byteLength(value)
     this.lastNumber += 1
     return { number: this.lastNumber, key, name, value }
   }

@@ -28,6 +28,13 @@ export interface ThreadData {
   readonly port?: MessagePort
 }
 
+/** A client in a handler thread needs a SQLite store thread. `file` is the entry point of that client's Holdfast. */
+export interface StoreThreadRequest {
+  readonly type: 'startStoreThread'
+  readonly file: string
+  readonly data: Required<Omit<ThreadData, 'isOpen'>>
+}
+
 /** Why the file is polled: for workers, for results and events, or for live output and signals. */
 export type WatchPurpose = 'jobs' | 'finishes' | 'jobHints'
 

@@ -6,11 +6,10 @@
  * handler thread, closes the store, and leaves no zombie.
  */
 import { MessageChannel, type Worker } from 'node:worker_threads'
-import type { StoreThreadRequest } from '../../../../workers/member-protocol.ts'
 import { START_STORE_THREAD } from '../../../core/programs/start-helper.ts'
 import { startStoreThread, workerFile } from '../../../worker-file.ts'
 import { usesProcess } from './mode.ts'
-import type { FromThread, ThreadData, ToThread } from './thread-messages.ts'
+import type { FromThread, StoreThreadRequest, ThreadData, ToThread } from './thread-messages.ts'
 
 /** Longer than a call waits for the write lock. */
 const EXIT_WAIT_MS = 3_000
