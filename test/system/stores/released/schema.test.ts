@@ -74,7 +74,10 @@ describe('SQLite', () => {
 describe('PostgreSQL', () => {
   /** An upgraded store keeps these functions and triggers as they are (see retired-routines.sql). */
   const RETIRED = '^(batch_lease|claim_lock_wait|shared_queue_(lock|park|pick|scan))'
-  /** NOT NULL is compared by column, because PostgreSQL 18 keeps a column's first name in the name of that constraint. */
+  /**
+   * NOT NULL is compared by column, because PostgreSQL 18 keeps a column's first name in the name of that constraint.
+   * Functions are compared without their comments, which can change without a migration.
+   */
   const CATALOG = `WITH class AS (SELECT * FROM pg_class WHERE relnamespace = 'holdfast'::regnamespace)
     SELECT concat_ws(' ', relname, relkind, relpersistence, relreplident, reloptions, relacl, pg_get_partkeydef(oid),
       pg_get_expr(relpartbound, oid), pg_get_indexdef(oid), pg_get_viewdef(oid)) AS definition FROM class
@@ -87,7 +90,7 @@ describe('PostgreSQL', () => {
     SELECT concat_ws(' ', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
     WHERE connamespace = 'holdfast'::regnamespace AND contype <> 'n'
     UNION ALL
-    SELECT concat_ws(' ', pg_get_functiondef(oid), coalesce(proacl, acldefault('f', proowner)))
+    SELECT concat_ws(' ', regexp_replace(pg_get_functiondef(oid), '--.*', '', 'gn'), coalesce(proacl, acldefault('f', proowner)))
     FROM pg_proc WHERE pronamespace = 'holdfast'::regnamespace
       AND proname <> 'job_insert' -- Only rejects the calls of release 0.6.1 on an upgraded store.
       AND proname !~ '${RETIRED}'
