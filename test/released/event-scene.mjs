@@ -40,7 +40,11 @@ const edited = app.history(hf, 'edited')
 await edited.write({ append: [textMessage('assistant', 'kept'), textMessage('assistant', 'removed')] })
 await work('chats')
 const route = build.chatRoute(hf, app.chat, { authorize: () => ({ user: 'ada' }) })
-const body = JSON.stringify({ turn: 'turn-1', message: textMessage('user', 'Refund') })
+const body = JSON.stringify({
+  turn: 'turn-1',
+  changes: { remove: [], edited: [] },
+  message: textMessage('user', 'Refund'),
+})
 const headers = { 'content-type': 'application/json' }
 const answer = await route(new Request('http://localhost/chat?id=approval', { method: 'POST', headers, body }))
 await work('chats')

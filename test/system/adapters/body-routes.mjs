@@ -33,7 +33,8 @@ const callback = (filter = () => false) => poster(callbackHandler(hf, { filter }
 
 const repeat = (text, count) => Buffer.alloc(text.length * count, text)
 const join = (...parts) => Buffer.concat(parts.map((part) => Buffer.from(part)))
-const QUESTION = '"turn":"t","message":{"id":"m","role":"user","parts":[{"type":"text","text":"Hi"}]}'
+const QUESTION =
+  '"turn":"t","changes":{"remove":[],"edited":[]},"message":{"id":"m","role":"user","parts":[{"type":"text","text":"Hi"}]}'
 
 /** Each file that calls `withBody`, with its route and the fields of a valid request. */
 const ROUTES = {
