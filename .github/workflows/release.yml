@@ -1,4 +1,4 @@
-# Publishes the package and deploys the site. CONTRIBUTING.md lists the settings that this workflow needs.
+# Publishes the package and deploys the site. docs/internals/releasing.md lists the settings that it needs.
 # npm trusts the workflow by the name of this file.
 name: Release
 

@@ -1,4 +1,4 @@
-// Runs Holdfast on separate hosts whose network drops packets. See "Network faults" in docs/internals/testing.md.
+// Runs Holdfast on separate hosts whose network drops packets. README.md describes the cases.
 import { rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'

@@ -1,6 +1,6 @@
 /**
  * Generates small applications that combine features, runs them, and checks the results that a user would expect.
- * docs/internals/testing.md describes the environment variables and how to add a feature.
+ * test/README.md describes the environment variables and how to add a feature.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
