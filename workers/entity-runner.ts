@@ -1,5 +1,4 @@
 /** Finds and runs the entity handlers of a module. The module's own copy of Holdfast does the work. */
-import { warningsOf, warnOfIgnoredOptions } from '../src/core/ignored-options.ts'
 import type { JobContext } from '../src/definitions/job-context.ts'
 import type { Middleware } from '../src/definitions/middleware.ts'
 import type { Exchange, ModuleInput, ModuleOutput, RunMessage } from '../src/rules/entities/exchange.ts'
@@ -18,23 +17,13 @@ export interface ExportedEntity {
 /** A default export is one entity handler, or lists several in `entityHandlers`, as that of a Nest thread module does. */
 export function exportedEntities(exported: unknown): readonly ExportedEntity[] {
   const { entity, run, entityHandlers = [] } = Object(exported)
-  return entity !== undefined && typeof run === 'function'
-    ? [{ entity, run: withWarnings(Object(exported)) }]
-    : entityHandlers
+  return entity !== undefined && typeof run === 'function' ? [{ entity, run }] : entityHandlers
 }
 
-/** The worker never sees a module's handler, so even its valid options have no effect. */
-function withWarnings(handler: ExportedEntity): ExportedEntity['run'] {
-  const { entity, run } = handler
-  const warnings = ['concurrency', 'needs']
-    .filter((name) => name in handler)
-    .map((name) => `the handler module of '${entity.name}' ignores the option "${name}"; pass it to inThread()`)
-    .concat(warningsOf(handler))
-  if (warnings.length === 0) return run
-  return (message, context, exchange) => {
-    warnOfIgnoredOptions(handler, context.log, warnings)
-    return run(message, context, exchange)
-  }
+/** The worker never sees a module's handler, so even its valid options would have no effect. */
+function findOptionProblem(exported: unknown): string | null {
+  const name = ['concurrency', 'needs'].find((each) => each in Object(exported))
+  return name === undefined ? null : `the option "${name}" has no effect in a module. Pass it to inThread() instead`
 }
 
 const describe = ({ name, version, job }: EntityIdentity): string =>
@@ -48,7 +37,7 @@ export function findExportProblem(exported: unknown, { entity: expected }: Modul
     if (handled.length === 0) return 'expected `export default` of a function (input, ctx) => output'
     return `it handles ${handled[0]}, but inThread() was given a job definition. Pass the entity definition`
   }
-  if (handled.includes(describe(expected))) return null
+  if (handled.includes(describe(expected))) return findOptionProblem(exported)
   if (handled.length === 0)
     return `expected \`export default handleEntity(entity, handlers)\` for ${describe(expected)}`
   return `it handles ${handled.join(' and ')}, but the worker has ${describe(expected)}. Import the same definition in both`

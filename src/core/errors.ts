@@ -66,6 +66,11 @@ export const ERROR_CODES = {
     false,
     'The operation is not allowed in the current state of the job, or `list` was called with an unknown state.',
   ),
+  IDEMPOTENCY_KEY_CONFLICT: rule(
+    'conflict',
+    false,
+    'A job of another type, or another type of message to the entity, holds the idempotency key. `details.jobId` names it.',
+  ),
   JOB_DEAD: rule('handler', false, 'Thrown by `result()`: the job was dead-lettered.'),
   JOB_CANCELLED: rule(
     'handler',

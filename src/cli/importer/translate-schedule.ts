@@ -1,6 +1,7 @@
 /** Translates the timing of a BullMQ job scheduler or repeatable job. It performs no I/O. */
 import { invalidArgument } from '../../core/errors.ts'
 import { parseCron } from '../../rules/schedules/cron.ts'
+import { withoutQuartzForm } from '../../rules/schedules/cron-dialect.ts'
 import { parseTiming, type ScheduleOptions } from '../../rules/schedules/options.ts'
 import { type Timing, tickAfter } from '../../rules/schedules/tick.ts'
 import type { BullmqPackage, BullRepeatOptions } from './bullmq-package.ts'
@@ -75,7 +76,7 @@ function lastRunTime(timing: Timing, startAt: number, runs: number): number {
  */
 function translateCron(pattern: string, { bullmq, now }: TimingContext): string {
   const original = bullmq.parseCron(pattern, { tz: 'UTC', currentDate: new Date(now) })
-  const candidates = [pattern, original.stringify(true)]
+  const candidates = [pattern, original.stringify(true)].map(withoutQuartzForm)
   const times = [now, ...Array.from({ length: COMPARED_RUNS }, () => original.next().getTime())]
   const cron = candidates.find((candidate) => producesTimes(candidate, times))
   if (cron === undefined) throw invalidArgument('cron', `Holdfast would run '${pattern}' at different times`)

@@ -116,9 +116,7 @@ class Handle<Output> implements JobHandle<Output> {
   }
 
   async result(options: ResultOptions = {}): Promise<Output> {
-    // An idempotency key can belong to a job of another type.
-    const job = this.deduplicated ? undefined : this.#job
-    const type = typeof job === 'object' ? job.type : job
+    const type = typeof this.#job === 'object' ? this.#job.type : this.#job
     const timeoutMs = parseResultTimeout(options)
     return (await this.#waiters.results.wait({
       ...this.#followed,

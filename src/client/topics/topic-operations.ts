@@ -12,14 +12,13 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobDefinition, JobId } from '../../core/job.ts'
 import { DEFAULTS, parseInteger, parseName, parseText, refuseUnknown } from '../../core/options/config.ts'
 import type { Unset } from '../../core/options/unset.ts'
-import type { Logger } from '../../core/telemetry.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { PartitionInfo, TopicInfo } from '../../definitions/topic.ts'
 import { PartitionOwners } from '../../partitions/owners.ts'
 import { PARTITIONS_MAX } from '../../partitions/partition.ts'
 import { loadRendezvous } from '../../partitions/rendezvous.ts'
 import { misplaced } from '../jobs/enqueue-errors.ts'
-import { warnOfDroppedSettings } from './dropped-settings.ts'
+import { refuseKeySettings } from './key-settings.ts'
 
 export interface FailHeadOptions {
   /** The reason for failing the job. Holdfast stores it as the job's last error message. */
@@ -30,7 +29,6 @@ export interface FailHeadOptions {
 
 export interface TopicOperationsContext {
   readonly backend: BackendActor
-  readonly logger: Logger
   readonly retention: Retention
   readonly unattendedCounts: UnattendedCounts
   /** The partition count of each topic, from the options of `connect`. */
@@ -75,10 +73,12 @@ export class TopicOperations {
     if (requested.length === 0) return
     const changes = requested.map(([topic, partitions]) => ({ topic, partitions, kind: 'register' as const }))
     const existing = new Set((await this.#describe([], [])).map(({ topic }) => topic))
+    const newTopics = [...this.named.keys()].filter((name) => !existing.has(name))
+    await refuseKeySettings(this.#context.backend, newTopics).catch((error: HoldfastError) => {
+      // A producer may lack the right to read the settings, and must still connect.
+      if (error.code !== 'STORE_DENIED') throw error
+    })
     const topics = await this.#describe(changes, [])
-    const created = [...this.named.keys()].filter((name) => this.#confirmedTopics.has(name) && !existing.has(name))
-    // A producer may lack the right to read the settings, and must still connect.
-    await warnOfDroppedSettings(this.#context, created).catch(() => undefined)
     for (const [name, partitions] of requested) {
       const stored = topics.find(({ topic }) => topic === name)?.partitions
       if (stored === partitions) continue

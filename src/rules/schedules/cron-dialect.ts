@@ -74,7 +74,7 @@ export function normalizeCron(value: unknown): string {
   if (fields.length < 5 || fields.length > FIELDS.length)
     throw invalidArgument('cron', `${EXPECTED}; got ${show(value)}`)
   // Spring and cron-parser have no year field, so this is a Quartz expression.
-  if (fields.length === FIELDS.length && hasQuartzWeekday(fields)) throw ambiguous(text, weekdayAdvice(fields))
+  if (fields.length === FIELDS.length) rejectQuartzWeekday(text)
   const normalized = FIELDS.slice(fields.length === 5 ? 1 : 0)
     .slice(0, fields.length)
     .map((field, index) => (fields[index] ?? '').replace(/[^,]+/g, (item) => normalizeItem(item, field, text)))
@@ -84,13 +84,17 @@ export function normalizeCron(value: unknown): string {
 }
 
 /**
- * Returns a warning for a six-field expression that Quartz runs one day earlier, or null. It cannot be rejected, because it is also
- * a correct expression for Spring and cron-parser.
+ * Rejects a six-field expression that Quartz runs one day earlier than Spring and cron-parser. `normalizeCron` accepts
+ * it, because stored schedules have its normal form.
  */
-export function cronWarning(value: unknown): string | null {
+export function rejectQuartzWeekday(value: unknown): void {
   const fields = fieldsOf(value)
-  return hasQuartzWeekday(fields) ? `cron ${show(value)} may run on the wrong day: ${weekdayAdvice(fields)}` : null
+  if (hasQuartzWeekday(fields)) throw ambiguous(cronText(value), weekdayAdvice(fields))
 }
+
+/** Keeps the meaning that an expression has in cron-parser, in a form that cannot come from Quartz. */
+export const withoutQuartzForm = (cron: string): string =>
+  hasQuartzWeekday(fieldsOf(cron)) ? cron.replaceAll('?', '*') : cron
 
 /** Matches a weekday number, but not the number after `#` or `/`. */
 const WEEKDAY_NUMBER = /(?<![#/\d])\d+/g

@@ -30,6 +30,8 @@ export function occurrenceOf({ job, jitterMs, deadlineMs, overlap }: Plan, occur
   return {
     ...job,
     id: `${job.queue}/${ulidOf(at, hash)}`,
+    // A schedule of an earlier release can have a key, which would suppress every later tick.
+    idempotencyKey: null,
     delayMs: 0,
     runAt: runAt > now ? runAt : null,
     deadlineAt: deadlineMs === null ? null : at + deadlineMs,

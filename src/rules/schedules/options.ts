@@ -12,7 +12,7 @@ import { type Timing, tickAfter } from './tick.ts'
 
 /** The timing of a schedule and the options of the jobs that it enqueues. */
 export interface ScheduleOptions
-  extends Omit<EnqueueOptions, 'runAt' | 'deadline' | 'after' | 'onParentFailure' | 'debounce'> {
+  extends Omit<EnqueueOptions, 'runAt' | 'deadline' | 'after' | 'onParentFailure' | 'debounce' | 'idempotencyKey'> {
   /** The jobs of a schedule cannot be debounced. Pass null if the job definition sets `debounce`. */
   readonly debounce?: null | Unset
   /**

@@ -11,9 +11,11 @@ import {
   type LoggerService,
   Module,
   type ModuleMetadata,
+  Post,
   Scope,
   UseGuards,
   UseInterceptors,
+  UsePipes,
 } from '@nestjs/common'
 import { ContextIdFactory, type ContextIdStrategy, NestFactory, REQUEST } from '@nestjs/core'
 import {
@@ -482,13 +484,29 @@ it("writes warnings to Nest's logger, each on one line", async () => {
   expect(warnings).toContainEqual([expect.stringMatching(/^two\\nlines \{.*"input":7/), 'Holdfast'])
 })
 
-it('warns of guards and interceptors, which do not apply to handlers', async () => {
+it.each([
+  ['@UseGuards()', UseGuards({ canActivate: () => false })],
+  ['@UsePipes()', UsePipes({ transform: (value: unknown) => value })],
+])('rejects %s on the method of a job', async (name, decorator) => {
+  class Checked {
+    run(): void {}
+  }
+  decorate(Checked, 'run', JobHandler(mail))
+  decorate(Checked, 'run', decorator)
+  await expect(start({ imports: [forRoot()], providers: [Checked] })).rejects.toMatchObject({
+    code: 'INVALID_ARGUMENT',
+    message: expect.stringContaining(`Checked.run in Feature: ${name} has no effect`),
+  })
+})
+
+it('only warns of an interceptor, and of the guard of a method that is also a route', async () => {
   class Guarded {
     run(input: number): number {
       return input
     }
   }
   decorate(Guarded, 'run', JobHandler(mail))
+  decorate(Guarded, 'run', Post())
   decorate(Guarded, 'run', UseGuards({ canActivate: () => false }))
   UseInterceptors({ intercept: (_, next) => next.handle() })(Guarded)
   const warnings: string[] = []

@@ -78,9 +78,7 @@ it('warns about an ambiguous cron expression that is already stored, and keeps r
   const virtual = working()
   const cron = '*/20 * * * ? *'
   const register = (id: string) => done(virtual, virtual.client.schedule(id, task, 1, { cron }))
-  const body = String(await elsewhere({ cron: '*/20 * * * * *' })).replace('*/20 * * * * *', cron)
-  const to = { revision: 'r', checkAt: virtual.world.startMs, body }
-  await virtual.store.call('schedule.change', { changes: [{ id: 'a', from: null, to }] })
+  await storeEarlier(virtual, { cron: '*/20 * * * * *' }, ['*/20 * * * * *', cron])
   expect((await register('a')).outcome).toBe('unchanged')
   expect(virtual.warnings).toMatchObject([
     { code: 'SCHEDULE_CRON_AMBIGUOUS', msg: expect.stringContaining('EventBridge') },
@@ -90,10 +88,33 @@ it('warns about an ambiguous cron expression that is already stored, and keeps r
   expect(virtual.ticks).toHaveLength(3)
 })
 
-it('warns about a weekday number that Quartz reads as another day', async () => {
+/** Stores the schedule `a` as an earlier release did, with one part of its text replaced. */
+async function storeEarlier(virtual: VirtualClient, options: ScheduleOptions, [from, to]: readonly [string, string]) {
+  const body = String(await elsewhere(options))
+  expect(body).toContain(from)
+  const record = { revision: 'r', checkAt: virtual.world.startMs, body: body.replace(from, to) }
+  await virtual.store.call('schedule.change', { changes: [{ id: 'a', from: null, to: record }] })
+}
+
+it('rejects a weekday number that Quartz reads as another day, unless the schedule already has it', async () => {
   const virtual = working()
-  await done(virtual, virtual.client.schedule('a', task, 1, { cron: '0 0 9 ? * 2' }))
+  const register = (id: string, cron: string) => done(virtual, virtual.client.schedule(id, task, 1, { cron }))
+  await storeEarlier(virtual, { cron: '0 */5 9 * * 2' }, ['9 * * 2', '9 ? * 2'])
+  expect((await register('a', '0 0/5 9 ? * 2')).outcome).toBe('unchanged')
   expect(virtual.warnings).toMatchObject([{ code: 'SCHEDULE_CRON_AMBIGUOUS', schedule_id: 'a' }])
+  expect(await codeOf(register('a', '0 0/5 9 ? * 3'))).toBe('INVALID_ARGUMENT')
+  await expect(register('b', '0 0/5 9 ? * 2')).rejects.toThrow('Write the day names')
+})
+
+it('rejects an idempotency key, and ignores that of a stored schedule', async () => {
+  const virtual = working()
+  const options = { cron: '*/20 * * * * *', idempotencyKey: 'k' }
+  await expect(done(virtual, virtual.client.schedule('a', task, 1, options))).rejects.toMatchObject({
+    details: { field: 'idempotencyKey' },
+  })
+  await storeEarlier(virtual, { cron: options.cron }, ['"idempotencyKey":null', '"idempotencyKey":"k"'])
+  await virtual.world.run(81_000)
+  expect(virtual.ticks).toHaveLength(3)
 })
 
 it('discovers a schedule from another process with the next heartbeat', async () => {

@@ -90,7 +90,6 @@ export function idempotencySuite({ harness, capabilities }: SuiteContext): void 
       const first = await hf.enqueue(task, { n: 1 }, key)
       const variants = [
         hf.enqueue(task, { n: 2 }, key),
-        hf.enqueue('another-type', null, key),
         hf.enqueue(task, 1, { ...key, delay: '5h' }),
         hf.enqueue(task, 1, { ...key, runAt: harness().now() + 7_200_000 }),
         hf.enqueue(task, 1, { ...key, priority: 9, maxAttempts: 1, metadata: { a: 1 } }),

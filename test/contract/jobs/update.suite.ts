@@ -10,6 +10,23 @@ const task = defineJob<unknown>('task')
 
 export function updateSuite({ harness }: SuiteContext): void {
   describe('update', () => {
+    it.each([
+      ['unique', { unique: (input: string) => input.charAt(0) }],
+      ['debounce', { debounce: { key: (input: string) => input.charAt(0), wait: '1h' } }],
+    ] as const)('rejects an input with another %s key, unless the enqueue overrode the key', async (name, options) => {
+      const hf = await harness().connect()
+      const job = defineJob<string>('sync', options)
+      const { id } = await hf.enqueue(job, 'a1')
+      await hf.update(id, { job, input: 'a2' })
+      await expect(hf.update(id, { job, input: 'b1' })).rejects.toThrow(`another ${name} key`)
+      expect((await hf.get(id))?.input).toBe('a2')
+      for (const unique of ['own', null]) {
+        const other = await hf.enqueue(job, 'c1', { unique, debounce: null })
+        await hf.update(other.id, { job, input: 'd1' })
+        expect((await hf.get(other.id))?.input).toBe('d1')
+      }
+    })
+
     // Guarantees: U6.
     it('changes the given fields and no others', async () => {
       const hf = await harness().connect()

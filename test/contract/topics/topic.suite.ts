@@ -19,7 +19,6 @@ import {
   sendAck,
 } from '../../support/protocol.ts'
 import type { Harness, SuiteContext } from '../../support/suites/harness.ts'
-import { captureWarnings } from '../../support/warnings.ts'
 
 interface Order {
   readonly customer: string
@@ -254,14 +253,20 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
       ['a key rate', 'key policies', (hf) => hf.setKeyPolicy('orders', key, { rate: hourly })],
       ['ratePerKey', 'ratePerKey', (hf) => hf.setPolicy('orders', { ratePerKey: hourly })],
       ['fairness', 'fair', (hf) => hf.setPolicy('orders', { fair: true })],
-    ])('drops %s with one warning when a queue becomes a topic, and keeps maxPerKey', async (_, setting, apply) => {
-      const { logger, withCode } = captureWarnings()
+    ])('refuses to make a topic of a queue with %s, and serves one that has it', async (_, setting, apply) => {
       const [before, raw] = [await harness().connect(), await harness().raw()]
       for (const queue of ['orders', 'plain']) await before.setPolicy(queue, { maxPerKey: 2 })
       await apply(before)
-      await harness().connect({ topics: { ...topics, plain: { partitions: 1 } }, logger })
-      const hf = await harness().connect({ topics, logger })
-      expect(withCode('TOPIC_DROPS_KEY_SETTINGS')).toMatchObject([{ queue: 'orders', settings: [setting] }])
+      const plain = { plain: { partitions: 1 } }
+      await expect(harness().connect({ topics: { ...plain, ...topics } })).rejects.toMatchObject({
+        code: 'INVALID_ARGUMENT',
+        details: { field: 'topics.orders', settings: [setting] },
+      })
+      expect(await before.topics()).toEqual([])
+      // An earlier release could register the topic.
+      const changes = [{ topic: 'orders', partitions: topics.orders.partitions, kind: 'register' as const }]
+      await raw.call('topic.describe', { changes, backlogs: [] })
+      const hf = await harness().connect({ topics: { ...plain, ...topics } })
 
       const enqueue = (customer: string) => hf.enqueue(order, { customer, n: 1 }, { concurrencyKey: key })
       const [{ id }] = [await enqueue(a), await enqueue(b), await enqueue(keyIn(2))]

@@ -87,6 +87,10 @@ test('applies options, treats null as omitted, and deduplicates by header or opt
   expect(await hf.get(id)).toMatchObject(stored)
   const keyed = { ...job, options: { ...options, idempotencyKey: 'k' } }
   expect(await post(keyed)).toMatchObject({ status: 200, id, deduplicated: true })
+  expect(await post({ ...keyed, type: 'other' })).toMatchObject({
+    status: 409,
+    error: { code: 'IDEMPOTENCY_KEY_CONFLICT', details: { jobId: id } },
+  })
   for (const key of ['other', 'é'])
     expect(await post(keyed, { 'idempotency-key': key })).toMatchObject({
       status: 400,

@@ -180,6 +180,21 @@ test('a finished job keeps its idempotency key, and a job that was deleted manua
   expect(await hf.get(await enqueue({ idempotency_key: 'k' }))).toMatchObject({ state: 'queued' })
 })
 
+test('rejects an idempotency key that a job of another type holds', async () => {
+  const { hf, enqueue } = await setUp()
+  const { id } = await hf.enqueue('receipt', 1, { idempotencyKey: 'k' })
+  const conflict = {
+    code: '23505',
+    column: 'idempotency_key',
+    message: expect.stringContaining(`${id} of the type 'receipt'`),
+  }
+  await expect(enqueue({ idempotency_key: 'k' })).rejects.toMatchObject(conflict)
+  await hf.cancel(id)
+  await expect(enqueue({ idempotency_key: 'k' })).rejects.toMatchObject(conflict)
+  const placeholder = await hf.enqueue('holdfast.deleted', null, { idempotencyKey: 'moved' })
+  expect(await enqueue({ idempotency_key: 'moved' })).toBe(placeholder.id)
+})
+
 test('drops the braces of a hash tag from the queue', async () => {
   const { hf, enqueue } = await setUp()
   expect(await hf.get(await enqueue({ queue: '{app}-mail' }))).toMatchObject({ queue: 'app-mail' })

@@ -7,7 +7,13 @@ import type { EnqueueResult } from '../../protocol/index.ts'
 import { hasRelations, storeRelations, topicRow } from '../../sql/jobs/enqueue.ts'
 import { createdAs, enqueueRow } from '../../sql/jobs/enqueue-row.ts'
 import { readState } from '../../sql/jobs/row.ts'
-import { isForTopic, misplacedResults, type Results, withDistinctKeys } from '../../sql/limits/enqueue-rate.ts'
+import {
+  type EnqueueSteps,
+  isForTopic,
+  misplacedResults,
+  type Results,
+  withDistinctKeys,
+} from '../../sql/limits/enqueue-rate.ts'
 import type { EnqueueRateRow } from '../../sql/limits/policy-row.ts'
 import {
   atomically,
@@ -33,7 +39,7 @@ interface SkippedRow {
   readonly wait_ms: number | null
 }
 
-export function* admitInOneRoundTrip(jobs: readonly JobDefinition[]): Plan<Results> {
+export function* admitInOneRoundTrip(jobs: readonly JobDefinition[], { findExisting }: EnqueueSteps): Plan<Results> {
   const queues = groupBy(jobs, ({ queue }) => queue)
   const { locked, batches } = yield* atomically(function* () {
     const locked = yield* defer(read<EnqueueRateRow>('enqueue_limiter_lock', byQueue([...queues.keys()])))
@@ -46,7 +52,11 @@ export function* admitInOneRoundTrip(jobs: readonly JobDefinition[]): Plan<Resul
   const limiterRows = new Map((yield* locked).map((row) => [row.queue, row]))
   const parts = [...queues].map(([queue, batch]) => misplacedResults(limiterRows.get(queue), batch))
   for (const batch of batches) parts.push(yield* batch)
-  return new Map(parts.flatMap((part) => [...part]))
+  const results = new Map(parts.flatMap((part) => [...part]))
+  // These keys were taken during the call. Only the full lookup tells whether their holders are of another kind.
+  const duplicates = jobs.filter((job) => results.get(job)?.outcome === 'deduplicated')
+  if (duplicates.length > 0) for (const [job, result] of yield* findExisting(duplicates)) results.set(job, result)
+  return results
 }
 
 /** Returns a plan that waits for the results. Misplaced jobs get none. */

@@ -6,6 +6,7 @@ import { EnqueueCode, EnqueueFlag } from '../../../lua/key-map/codes.ts'
 import { Sender } from '../../../lua/key-map/records.ts'
 import type { Variant } from '../../../lua/loader.ts'
 import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
+import { keyHeldBy } from '../../shared/key-holder.ts'
 import { asUnknownOutcome, awaitAll, isNotDone, withPartialResults } from '../../shared/partial-outcome.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { PrefixedBytes, RedisArgument, RedisReply } from '../connection/servers.ts'
@@ -17,6 +18,7 @@ import { decodeLetter, listOf, numberOf, optionalText, textOf } from '../reply.t
 import { holdArgument } from '../sequences/sequences.ts'
 import { BATCH, chunksOf, type QueueGroup, type RedisSession, splitJobId } from '../session.ts'
 import { packDefinition, packSpec } from './definition.ts'
+import { readJobs } from './read.ts'
 
 export interface EnqueueContext {
   readonly session: RedisSession
@@ -231,7 +233,10 @@ class QueueWriter {
       const code = codes[position]
       const result = code === EnqueueCode.DEDUPLICATED ? (owners.shift() ?? null) : resultOf(job, code, retryAfterMs)
       // A throttle key outlives its job, so a resent job can meet its own key.
-      this.results[index] = code === EnqueueCode.DEDUPLICATED && result?.id === job.id ? null : result
+      if (code !== EnqueueCode.DEDUPLICATED || result === null) this.results[index] = result
+      else if (result.id === job.id) this.results[index] = null
+      // The holder of an idempotency key is read even if its state is known, because it may be of another kind.
+      else this.results[index] = job.idempotencyKey === null ? result : { outcome: 'unread', id: result.id }
     })
     return textOf(flags)
   }
@@ -254,20 +259,28 @@ const isFinal = (result: PendingResult): result is EnqueueResult => result !== n
 
 /** Fills in the results of jobs that already existed. A job that is gone by now is reported as completed. */
 async function withExistingJobs(
-  { statesOf }: EnqueueContext,
+  { session, statesOf }: EnqueueContext,
   results: readonly PendingResult[],
   jobs: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
-  const idAt = (index: number): JobId => results[index]?.id ?? jobs[index]?.id ?? ''
-  const states = await statesOf(results.flatMap((result, index) => (isFinal(result) ? [] : idAt(index))))
-  let next = 0
-  return results.map((result, index) => {
+  const [holderIds, otherIds]: [JobId[], JobId[]] = [[], []]
+  const isKeyHeld = (job: JobDefinition, result: PendingResult): boolean =>
+    result !== null && job.idempotencyKey !== null
+  for (const [index, job] of jobs.entries()) {
+    const result = results[index] ?? null
+    if (!isFinal(result)) (isKeyHeld(job, result) ? holderIds : otherIds).push(result?.id ?? job.id)
+  }
+  const [holders, states] = await Promise.all([readJobs(session, holderIds, 'plain'), statesOf(otherIds)])
+  let [nextHolder, nextState] = [0, 0]
+  return jobs.map((job, index): EnqueueResult => {
+    const result = results[index] ?? null
     if (isFinal(result)) return result
-    return {
-      outcome: result === null ? 'created' : 'deduplicated',
-      id: idAt(index),
-      state: states[next++] ?? 'completed',
-    }
+    const id = result?.id ?? job.id
+    if (!isKeyHeld(job, result))
+      return { outcome: result === null ? 'created' : 'deduplicated', id, state: states[nextState++] ?? 'completed' }
+    const holder = holders[nextHolder++]?.job
+    // A holder that is gone is known only if this request has created it.
+    return keyHeldBy(job, holder ?? jobs.find((each) => each.id === id) ?? job, id, holder?.state ?? 'completed')
   })
 }
 

@@ -6,16 +6,16 @@ import { DEFAULTS } from '../../../core/options/config.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import { RunState } from '../../../lua/key-map/records.ts'
 import type { MovedJob } from '../../protocol/index.ts'
+import { DELETED_TYPE } from '../../shared/key-holder.ts'
 import { decodeJob } from '../jobs/read.ts'
 import type { Slot } from './slot.ts'
 
-const TYPE = 'holdfast.deleted'
 /** Only jobs with the default retention are deleted early, which tells when they finished. */
 const RETENTION_MS = DEFAULTS.keepCompletedMs
 
 function placeholder(slot: Slot, id: string, idempotencyKey: string, keepUntil: number): MovedJob {
   const at = keepUntil - RETENTION_MS
-  const definition = Buffer.from(`${at} 0 0  \n${TYPE}\n${JSON.stringify({ idempotencyKey })}\n`)
+  const definition = Buffer.from(`${at} 0 0  \n${DELETED_TYPE}\n${JSON.stringify({ idempotencyKey })}\n`)
   const [run, empty] = [Buffer.from(`${RunState.COMPLETED}1:unknown|1|0|0|${at},${at},${at}|0|`), Buffer.alloc(0)]
   const row = [definition, run, empty, null, null, null, null, null, null, empty, 0]
   const { job, attempts } = decodeJob({ id: slot.fullId(id), queue: slot.name, placement: null }, row)

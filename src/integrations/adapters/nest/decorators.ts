@@ -157,6 +157,20 @@ export function findEnhancers(prototype: object, key: string | symbol, isControl
     .map(([name]) => name)
 }
 
+/** The decorators that protect a method. Running it without them would skip a check. */
+const CHECKS = ['@UseGuards()', '@UsePipes()'] as const
+
+/** The metadata keys of the methods that Nest itself calls: routes, message patterns, gateway messages and resolvers. */
+const ENTRY_POINTS = ['path', 'microservices:pattern', 'websockets:message_mapping', 'graphql:resolver_type']
+
+/** Returns a guard or pipe of the method itself, unless Nest also calls the method and applies it there. */
+export function findSkippedCheck(prototype: object, key: string | symbol): string | undefined {
+  const reflect = Reflect as unknown as MetadataReflect
+  const has = (metadataKey: string): boolean =>
+    reflect.getMetadata(metadataKey, Reflect.get(prototype, key)) !== undefined
+  return ENTRY_POINTS.some(has) ? undefined : CHECKS.find((name) => has(ENHANCERS[name]))
+}
+
 /** Injects the `Holdfast` client into a constructor parameter or a property. It is equivalent to `@Inject(HOLDFAST)`. */
 export function InjectHoldfast(): (target: object, key: string | symbol | undefined, index?: number) => void {
   // A decorator cannot wait for `import()`, so this function writes the same metadata as Nest's `Inject`.

@@ -7,7 +7,7 @@ import { handleBatch } from '../../../definitions/batch-handler.ts'
 import { type Handler, handle, inThread } from '../../../definitions/handler.ts'
 import { HANDLER_OPTIONS } from '../../../definitions/resources.ts'
 import { handleEntity } from '../../../rules/entities/handler.ts'
-import { type Declaration, findDeclarations, findEnhancers } from './decorators.ts'
+import { type Declaration, findDeclarations, findEnhancers, findSkippedCheck } from './decorators.ts'
 import type { Nest } from './load-nest.ts'
 
 type Methods = Record<string | symbol, (input: unknown, context: object) => unknown>
@@ -22,7 +22,10 @@ export interface HandlerMethod extends Declaration {
   readonly entityHandler?: Handler
 }
 
-/** Throws DUPLICATE_HANDLER if two methods, or a method and one of `others`, handle the same type and queue. */
+/**
+ * Throws DUPLICATE_HANDLER if two methods, or a method and one of `others`, handle the same type and queue. Throws
+ * INVALID_ARGUMENT for a method with a guard or pipe.
+ */
 export function discoverMethods(nest: Nest, modules: ModulesContainer, others: readonly Handler[]): HandlerMethod[] {
   const methods: HandlerMethod[] = []
   // Factories and `useExisting` can expose one instance under several tokens.
@@ -34,6 +37,12 @@ export function discoverMethods(nest: Nest, modules: ModulesContainer, others: r
       seen.add(wrapper.instance ?? wrapper)
       for (const declaration of findDeclarations(prototype)) {
         const label = `${prototype.constructor.name}.${String(declaration.key)} in ${module.name}`
+        const skippedCheck = findSkippedCheck(prototype, declaration.key)
+        if (skippedCheck !== undefined)
+          throw invalidArgument(
+            label,
+            `${skippedCheck} has no effect on a job handler. Remove it, and use the middleware option or an input schema`,
+          )
         const ignoredDecorators = findEnhancers(prototype, declaration.key, module.controllers.has(wrapper.token))
         methods.push({
           ...declaration,

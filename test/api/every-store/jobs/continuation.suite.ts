@@ -33,6 +33,35 @@ export function continuationSuite({ harness }: SuiteContext): void {
       ])
     })
 
+    it.each([{ delay: '1m' }, { runAt: new Date('2100-01-01') }] as const)(
+      'is dead-lettered if the successor has %j, and continues after a corrected redrive',
+      async (timing) => {
+        const hf = await harness().connect()
+        const { id } = await hf.enqueue(poll, 1)
+        const run = (options: EnqueueOptions) =>
+          hf.runUntilEmpty({
+            handlers: [handle(poll, (_, ctx) => ctx.step('continue', () => ctx.enqueue(poll, 2, options)))],
+          })
+        await run(timing)
+        const lastFailure = { code: 'INVALID_ARGUMENT', message: expect.stringContaining('Throw Snooze') }
+        expect(await hf.get(id)).toMatchObject({ state: 'dlq', attempts: 1, lastFailure })
+        await hf.redrive(id)
+        await run({ unique: null, debounce: { key: 'feed', wait: '1h' } })
+        expect(await hf.findByKey(poll, 'feed')).toMatchObject([{ state: 'scheduled' }])
+      },
+    )
+
+    it.each<EnqueueOptions>([
+      { delay: 0 },
+      { runAt: new Date('2020-01-01') },
+      { delay: '1m', unique: { key: 'feed', for: '1h' } },
+    ])('is only deduplicated with %j', async (options) => {
+      const hf = await harness().connect()
+      const job = await hf.enqueue(poll, 1, { unique: options.unique })
+      await hf.runUntilEmpty({ handlers: [handle(poll, (_, ctx) => ctx.enqueue(poll, 2, options))] })
+      expect(await job.result()).toEqual({ id: job.id, deduplicated: true })
+    })
+
     it('continues with the options that the warning names', async () => {
       const { rounds, warnings } = await runChain({ unique: null, debounce: { key: 'feed', wait: 0 } })
       expect(rounds).toEqual([1, 2, 3])

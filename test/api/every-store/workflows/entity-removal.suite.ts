@@ -1,4 +1,4 @@
-/** Tests what may and may not disappear: timers in a purge, messages with a reused key, erased and idle entities. */
+/** Tests what may and may not disappear: timers in a purge, erased and idle entities. */
 import {
   type Duration,
   defineEntity,
@@ -50,7 +50,7 @@ function session(idle?: Duration) {
   return { entity, handlers: [handler] }
 }
 
-export function entityRemovalSuite({ capabilities, harness }: SuiteContext): void {
+export function entityRemovalSuite({ harness }: SuiteContext): void {
   async function connectLogged() {
     const codes: string[] = []
     const logger = pino({ level: 'warn' }, { write: (line) => void codes.push(JSON.parse(line).code) })
@@ -84,39 +84,6 @@ export function entityRemovalSuite({ capabilities, harness }: SuiteContext): voi
       expect(await purge()).toBe(1)
       await run()
       expect(await ref.state()).toEqual(['a', 'b', 'timer a'])
-    })
-  })
-
-  describe('an idempotency key on two types', () => {
-    const options = { idempotencyKey: 'order-9' }
-
-    it('warns at the send, and rejects only the result of the other type', async () => {
-      const { hf, codes } = await connectLogged()
-      const ref = hf.entity(notes, 'k')
-      await ref.send('add', 1, options)
-      const repeat = await ref.send('add', 2, options)
-      expect(codes).not.toContain('MESSAGE_KEY_REUSED')
-      const other = await ref.send('spread', null, options)
-      expect(codes).toContain('MESSAGE_KEY_REUSED')
-      expect(await codeOf(other.result())).toBe('INVALID_ARGUMENT')
-      await hf.runUntilEmpty({ handlers: [notesHandler] })
-      expect(await repeat.result()).toBe(1)
-      const actor = durableActor(hf, defineMachine('door', createMachine({ on: { OPEN: {}, SHUT: {} } })), 'k')
-      await actor.send({ type: 'OPEN' }, options)
-      expect(await codeOf((await actor.send({ type: 'SHUT' }, options)).result())).toBe('INVALID_ARGUMENT')
-    })
-
-    if (!capabilities.transactionalEnqueue) return
-
-    it('is detected within one transaction', async () => {
-      const ref = (await harness().connect()).entity(notes, 'k')
-      let result = async (): Promise<unknown> => null
-      await harness().store.transact?.(async (tx) => {
-        await ref.sendTx(tx, 'add', 1, options)
-        const other = await ref.sendTx(tx, 'spread', null, options)
-        result = () => other.result()
-      })
-      expect(await codeOf(result())).toBe('INVALID_ARGUMENT')
     })
   })
 

@@ -3,4 +3,4 @@ import { defineEntity, handleEntity } from 'holdfast'
 
 export const counter = defineEntity('counter', { initial: () => 0 })
 
-export default handleEntity(counter, { add: () => {} }, { concurrency: 1, timeout: '1s' })
+export default handleEntity(counter, { add: () => {} }, { concurrency: 1 })

@@ -2,7 +2,7 @@
 import { Cron } from 'croner'
 import { describe, expect, it } from 'vitest'
 import { cronAfter, parseCron } from '#dist/src/rules/schedules/cron.js'
-import { cronWarning } from '#dist/src/rules/schedules/cron-dialect.js'
+import { rejectQuartzWeekday, withoutQuartzForm } from '#dist/src/rules/schedules/cron-dialect.js'
 
 /** The first three ticks after Monday, 1 March 2027, 00:00 UTC, as `MM-DD hh:mm`. */
 function firstTicks(expression: string): string {
@@ -74,9 +74,10 @@ describe('cron dialects', () => {
     )
   })
 
-  it('warns only about weekday numbers that could come from Quartz', () => {
-    expect(cronWarning('0 45 7 ? * 2-6')).toMatch(/TUE-SAT in Holdfast.*MON-FRI in Quartz/)
+  it('rejects only weekday numbers that could come from Quartz', () => {
+    expect(() => rejectQuartzWeekday('0 45 7 ? * 2-6')).toThrow(/TUE-SAT in Holdfast.*MON-FRI in Quartz/)
     for (const expression of ['0 45 7 ? * MON#2', '0 45 7 * * 2', '0 45 7 ? * 0,6', '45 7 ? * 2', '0 45 7 ? * */2'])
-      expect([expression, cronWarning(expression)]).toEqual([expression, null])
+      expect(() => rejectQuartzWeekday(expression), expression).not.toThrow()
+    expect(withoutQuartzForm('0 45 7 ? * 2-6')).toBe('0 45 7 * * 2-6')
   })
 })

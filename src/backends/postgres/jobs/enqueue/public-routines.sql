@@ -1,7 +1,7 @@
 -- The public `enqueue` function, for triggers and for producers in other languages. It stores the same job as a client
 -- that enqueues a job type by name. The `enqueue_` functions are private, and run with the settings of `enqueue`.
 
--- Returns the id of the new job, or of the job that already has the idempotency key.
+-- Returns the id of the new job, or of the job of this type that already has the idempotency key.
 --
 -- Runs as its owner, so that a producer needs no privileges on the tables. Sequential scans are disabled because a
 -- session keeps its plans, and may have made them while the tables were empty.
@@ -32,6 +32,9 @@ DECLARE
   default_max_attempts CONSTANT integer := 7;
   default_max_crashes CONSTANT integer := 3;
   not_supported CONSTANT text := '0A000'; -- The SQLSTATE `feature_not_supported`.
+  key_conflict CONSTANT text := '23505'; -- The SQLSTATE `unique_violation`.
+  -- The type of a job that stands for the key of a deleted job. The name is split, like that of the queue below.
+  deleted_type CONSTANT text := 'holdfast' || '.deleted';
   placeholder_key CONSTANT text := chr(1); -- Groups the parked jobs that have no concurrency key.
   now_us bigint := round(extract(epoch FROM clock_timestamp()) * 1000000);
   now_ms bigint := now_us / 1000;
@@ -46,6 +49,7 @@ DECLARE
   stored_key text;
   job_id text;
   owner_id text;
+  owner_type text;
   job_seq bigint;
 BEGIN
   -- Step 1: validate and convert the arguments. The number in each text check is the maximum length.
@@ -120,7 +124,20 @@ BEGIN
   job_id := queue || '/' || holdfast.enqueue_ulid(now_us);
   IF idempotency_key IS NOT NULL THEN
     owner_id := holdfast.enqueue_take_key(ns_id, queue, idempotency_key, job_id);
-    IF owner_id <> job_id THEN RETURN owner_id; END IF;
+    IF owner_id <> job_id THEN
+      -- One statement reads both tables, as in `enqueue_take_key`.
+      owner_type := coalesce(
+        (SELECT job.type FROM holdfast.job AS job WHERE job.namespace_id = ns_id AND job.id = owner_id),
+        (SELECT done.type FROM holdfast.archive AS done WHERE done.namespace_id + 0 = ns_id AND done.id = owner_id LIMIT 1)
+      );
+      IF owner_type NOT IN (type, deleted_type) THEN
+        PERFORM holdfast.enqueue_reject('idempotency_key', format(
+          'the job %s of the type %L holds this key, so %L was not enqueued. Include the type in the key',
+          owner_id, owner_type, type
+        ), key_conflict);
+      END IF;
+      RETURN owner_id;
+    END IF;
   END IF;
   -- A fair queue serves its concurrency keys in turn, so it parks its ready jobs: claims find them by key, and not in
   -- the index of ready jobs. `key_hint_add` tells claims about the key.

@@ -1,17 +1,13 @@
-/** Warns of the key settings that stop applying when a queue becomes a topic. */
+/** A topic has no key settings, so a queue that has some must not become one. The jobs of a paused key would run. */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { KeyUsage, QueuePolicy } from '../../backends/protocol/index.ts'
-import type { Logger } from '../../core/telemetry.ts'
-import type { UnlimitedCode } from '../../core/warning-codes.ts'
+import { invalidArgument } from '../../core/errors.ts'
 
-/** A new topic has no jobs, so the first page lists keys with settings. */
+/** A queue with jobs cannot become a topic anyway. In any other queue, the first page lists keys with settings. */
 const KEYS_READ = 100
 
-export async function warnOfDroppedSettings(
-  { backend, logger }: { readonly backend: BackendActor; readonly logger: Logger },
-  newTopics: readonly string[],
-): Promise<void> {
+export async function refuseKeySettings(backend: BackendActor, newTopics: readonly string[]): Promise<void> {
   if (newTopics.length === 0) return
   const { policies } = await backend.ask('queue.policy', { changes: [] })
   for (const queue of newTopics) {
@@ -21,9 +17,10 @@ export async function warnOfDroppedSettings(
       keys,
     )
     if (settings.length === 0) continue
-    logger.warn(
-      { code: 'TOPIC_DROPS_KEY_SETTINGS' satisfies UnlimitedCode, queue, settings },
-      `queue ${queue} is now a topic, so these settings no longer apply: ${settings.join(', ')}. Limit or pause the whole topic, or use an ordinary queue`,
+    throw invalidArgument(
+      `topics.${queue}`,
+      `queue ${queue} has settings that would not apply to a topic: ${settings.join(', ')}. Remove them first, from a client without this topic, or choose another name`,
+      { settings },
     )
   }
 }

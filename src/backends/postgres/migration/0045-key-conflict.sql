@@ -1,0 +1,1 @@
+-- Changes no table. It installs the routines, whose `enqueue` rejects an idempotency key that another job type holds.
