@@ -2,7 +2,9 @@
  * The supervisor starts its child actors in order and stops them in reverse order. It restarts an actor that throws. If
  * an actor throws too often within a minute, the supervisor escalates and the whole tree stops.
  */
+
 import type { Clock } from '../core/clock.ts'
+import { toFailure } from '../core/failure.ts'
 import type { Logger } from '../core/telemetry.ts'
 import type { FailureListener } from './kernel/actor.ts'
 
@@ -66,7 +68,7 @@ export class Supervisor {
     const recentFailures = (this.failureTimes.get(name) ?? []).filter((at) => now - at < WINDOW_MS)
     recentFailures.push(now)
     this.failureTimes.set(name, recentFailures)
-    logger.error({ err: error, actor: name, failures: recentFailures.length }, 'an actor failed')
+    logger.error({ err: toFailure(error), actor: name, failures: recentFailures.length }, 'an actor failed')
     if (recentFailures.length <= RESTARTS_MAX) {
       child.restart?.()
       return

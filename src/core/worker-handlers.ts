@@ -16,8 +16,11 @@ interface WorkerHandlers {
   readonly queueTypes?: readonly QueueAndType[]
 }
 
+export const mayServe = (worker: WorkerHandlers, queue: string): boolean =>
+  worker.moreQueues > 0 || worker.queues.includes(queue)
+
 export function mayRun(worker: WorkerHandlers, { queue, type }: QueueAndType): boolean {
-  if (worker.moreQueues === 0 && !worker.queues.includes(queue)) return false
+  if (!mayServe(worker, queue)) return false
   const handlers = worker.queueTypes?.filter((handler) => handler.type === type) ?? []
   if (handlers.length > 0) return handlers.some((handler) => handler.queue === queue)
   return worker.moreTypes > 0 || worker.types.includes(type)

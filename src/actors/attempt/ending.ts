@@ -1,5 +1,7 @@
 /** The asynchronous work between the end of an attempt and its ack. A job that just returns a value needs none of it. */
+
 import type { Ack } from '../../backends/protocol/index.ts'
+import { toFailure } from '../../core/failure.ts'
 import type { Failure } from '../../core/job.ts'
 import { ackFailure, ackRelease, ackUnreadable, withUpdate } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
@@ -13,7 +15,7 @@ type Next = (ack: Ack | null) => void
 /** Applies the retry policy. If that fails, no ack is sent, and the reaper recovers the job. */
 export function decideAck({ env, job, durationMs }: EndedAttempt, failure: Failure, next: Next): void {
   ackFailure(env, job, { failure, durationMs }).then(next, (error: unknown) => {
-    env.logger.error({ err: error, job_id: job.id }, 'could not determine the outcome of an attempt')
+    env.logger.error({ err: toFailure(error), job_id: job.id }, 'could not determine the outcome of an attempt')
     next(null)
   })
 }

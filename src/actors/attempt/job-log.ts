@@ -5,7 +5,7 @@
  */
 
 import { LOG_LEVELS, type Logger, type LogLevel } from '../../core/telemetry.ts'
-import { fieldsFirst, loggedFields, loggedLine, loggedText, loggedValue } from '../../core/values/log-fields.ts'
+import { fieldsFirst, loggedFields, loggedLine, loggedTemplate, loggedValue } from '../../core/values/log-fields.ts'
 import type { JobLogger } from '../../definitions/job-context.ts'
 import { storedLogLevel } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
@@ -69,12 +69,12 @@ function writeToLogger(child: Logger, level: LogLevel, [first, second, ...rest]:
   if (!child.isLevelEnabled(level)) return
   const log = child[level].bind(child) as (...args: unknown[]) => void
   if (typeof first === 'string') {
-    const extra = second === undefined && rest.length === 0 ? [] : [second, ...rest].map(loggedValue)
-    log(loggedText(first), ...extra)
+    log(...loggedTemplate(first, second === undefined && rest.length === 0 ? [] : [second, ...rest]))
     return
   }
   const { fields, message } = loggedLine(first, second)
   if (message === undefined) log(fields)
+  else if (typeof second === 'string' && rest.length > 0) log(fields, ...loggedTemplate(second, rest))
   else log(fields, message, ...rest.map(loggedValue))
 }
 

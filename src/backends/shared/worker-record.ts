@@ -141,6 +141,7 @@ export function readWorker(
       // The record of a paused worker can have both flags.
       isStopping: info.isStopping === true && info.isPaused !== true,
       ...(info.isPaused === true && { isPaused: true }),
+      ...(info.hasCodec === true && { hasCodec: true }),
       host: isText(info.host) ? info.host : '',
       pid: numberOrZero(info.pid),
       upMs: numberOrZero(info.upMs),

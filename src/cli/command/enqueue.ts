@@ -2,7 +2,7 @@
 
 import { mayRun } from '../../core/worker-handlers.ts'
 import type { EnqueueOptions, Holdfast, JobHandle } from '../../index.ts'
-import { type Command, type CommandContext, withStore } from '../command.ts'
+import { type Command, type CommandContext, plainValues, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,
@@ -92,11 +92,9 @@ export const enqueueCommand: Command = {
     const rawValue = await readJson(context, json, 'JSON')
     const options = toOptions(flags)
     const enqueueJob = async (store: Holdfast) => {
-      const withParents = await resolveOptions(context, store, options)
+      const withParents = await resolveOptions(context, store, type, options)
       const job = await store.enqueue(type, await inputFor(context, store, type, rawValue), withParents)
-      const warning = job.deduplicated
-        ? null
-        : await noWorkerWarning(store, type, options.topic ?? options.queue ?? 'default')
+      const warning = job.deduplicated ? null : await noWorkerWarning(store, type, queueOf(options))
       if (warning !== null) context.warn(warning)
       return job
     }
@@ -116,9 +114,9 @@ async function enqueueFile(context: CommandContext, type: string, file: string):
     const jobs = await enqueueLines(context, store, {
       type,
       lines,
-      options: await resolveOptions(context, store, options),
+      options: await resolveOptions(context, store, type, options),
     })
-    const warning = await noWorkerWarning(store, type, options.topic ?? options.queue ?? 'default')
+    const warning = await noWorkerWarning(store, type, queueOf(options))
     if (warning !== null && jobs.some(({ deduplicated }) => !deduplicated)) context.warn(warning)
     return jobs
   }
@@ -132,13 +130,17 @@ async function enqueueFile(context: CommandContext, type: string, file: string):
   )
 }
 
-/** Checks the queue's name, and adds the parents, whose IDs may be abbreviated. */
+const queueOf = ({ topic, queue }: EnqueueOptions): string => topic ?? queue ?? 'default'
+
+/** Checks the queue's name and the codec, and adds the parents, whose IDs may be abbreviated. */
 async function resolveOptions(
   context: CommandContext,
   store: Holdfast,
+  type: string,
   options: EnqueueOptions,
 ): Promise<EnqueueOptions> {
   await warnOfCaseTypo(context, store, options.queue)
+  await plainValues(store).checkNewJob({ queue: queueOf(options), type })
   const after = await Promise.all((listFlag(context.flags, 'after') ?? []).map((id) => findJob(store, id)))
   return after.length === 0 ? options : { ...options, after }
 }

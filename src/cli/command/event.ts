@@ -1,6 +1,6 @@
 /** The `event` command, which sends an event by its business key. */
 import { defineEvent } from '../../index.ts'
-import { type Command, withStore } from '../command.ts'
+import { type Command, plainValues, withStore } from '../command.ts'
 import { defined, durationFlag } from '../input/arguments.ts'
 import { readJson, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'
@@ -16,7 +16,10 @@ export const eventCommand: Command = {
     requireUtf8Arguments(context)
     const event = defineEvent(name, defined({ keep: durationFlag(context.flags, 'keep') }))
     const value = json === undefined ? null : revive(await readJson(context, json, 'JSON'))
-    const sent = await withStore(context, (store) => store.sendEvent(event, key, value))
+    const sent = await withStore(context, async (store) => {
+      if (value !== null) await plainValues(store).checkEvent()
+      return store.sendEvent(event, key, value)
+    })
     const outcome = sent.deduplicated ? 'already sent, so the first value remains' : 'sent'
     context.output.result({ ...sent, name, key }, `${outcome}: ${sent.id}`)
   },

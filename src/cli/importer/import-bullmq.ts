@@ -5,6 +5,7 @@ import { HoldfastError, invalidArgument, isHoldfastError } from '../../core/erro
 import { toFailure } from '../../core/failure.ts'
 import { withoutBraces } from '../../core/options/hash-tag.ts'
 import { parseTimeZone } from '../../rules/schedules/cron.ts'
+import { plainValues } from '../command.ts'
 import { type BullmqPackage, loadBullmq } from './bullmq-package.ts'
 import { importJobs } from './import-jobs.ts'
 import { type Finding, QueueFindings, type QueueReport, SKIP_REASONS } from './import-report.ts'
@@ -76,6 +77,8 @@ async function importQueues(
   const { prefix, timeZone, jobIdAs, isDryRun } = options
   if (!isDryRun) requireDurableStore(store)
   await requireOrdinaryQueues(store, names)
+  const guard = plainValues(store)
+  for (const name of names) await guard.checkQueue(toQueueName(name))
   const states: readonly SourceState[] = options.includesFailed ? [...STATES, 'failed'] : STATES
   let total = 0
   let done = 0

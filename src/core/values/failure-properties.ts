@@ -4,6 +4,7 @@ import { isHoldfastError } from '../errors.ts'
 import type { Failure } from '../job.ts'
 import { copyProperties, propertyKeysOf } from './error-properties.ts'
 import { httpFieldsOf } from './http-objects.ts'
+import { maskUserinfo } from './secret-text.ts'
 
 const LIMITS = { bytesMax: 16_000, isJson: true }
 const FAILURE_KEYS = new Set(['code', 'message', 'name', 'stack', 'cause', 'permanent', 'snoozeScope', 'retryAfterMs'])
@@ -16,7 +17,8 @@ function encodeProperties(thrown: object, failure: Failure): Pick<Failure, 'prop
     const keys = propertyKeysOf(source).filter((key) => !FAILURE_KEYS.has(key) && !Object.hasOwn(failure, key))
     const { data, omitted } = copyProperties(source, keys, LIMITS)
     if (omitted.length > 0) data.omittedProperties = omitted
-    return Object.keys(data).length === 0 ? {} : { properties: JSON.stringify(data) }
+    // A query stays, because the code that catches the error may need a URL from the response.
+    return Object.keys(data).length === 0 ? {} : { properties: maskUserinfo(JSON.stringify(data)) }
   } catch {
     // The failure must be recorded even if a getter of the thrown value throws.
     return {}

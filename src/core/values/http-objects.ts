@@ -4,6 +4,7 @@ import { isPlainObject } from './type-checks.ts'
 const REQUEST_KEY = /^_?(config|options|req|request(_?(config|options|init))?)$/i
 const SECRET_KEY = /^(auth|authorization|credentials|password)$|(token|secret|api_?key)$/i
 const SECRET_HEADER = /authorization|cookie|(api-?key|token|secret)$/i
+const SECRET_HEADER_NAME = /^((proxy-)?authorization|(set-)?cookie|(x-.*)?api-key|x-.*(token|secret))$/i
 const FETCH_FIELDS = ['ok', 'status', 'statusText', 'redirected', 'headers']
 const NODE_FIELDS = ['ok', 'statusCode', 'statusMessage', 'headers', 'body']
 
@@ -15,8 +16,16 @@ export const isHeaders = (value: object): boolean => hasTag(value, 'Headers') ||
 /** True for a request, its configuration, a client's settings, or a header such as `set-cookie`. */
 export function holdsCredentials(ownerKey: string, key: string, value: unknown): boolean {
   if (/^request_?headers$/i.test(key) || (/headers?$/i.test(ownerKey) && SECRET_HEADER.test(key))) return true
-  if (typeof value !== 'object' || value === null || Array.isArray(value) || ownerKey === 'data') return false
-  return (REQUEST_KEY.test(key) || key === 'client') && ('pipe' in value || 'headers' in value || hasSecretKey(value))
+  if (typeof value !== 'object' || value === null || ownerKey === 'data') return false
+  if (!(REQUEST_KEY.test(key) || key === 'client') || Array.isArray(value)) return false
+  return 'pipe' in value || 'headers' in value || hasSecretKey(value)
+}
+
+/** True for a secret that `holdsCredentials` misses if headers or a request are logged by themselves, or renamed. */
+export function isLooseCredential(owner: object, key: string, value: unknown): boolean {
+  if (key === 'rawHeaders' || key === '_header') return true
+  if (SECRET_HEADER_NAME.test(key)) return typeof value === 'string' || Array.isArray(value)
+  return SECRET_KEY.test(key) && Object.hasOwn(owner, 'headers')
 }
 
 const hasSecretKey = (value: object): boolean => Object.keys(value).some((key) => SECRET_KEY.test(key))

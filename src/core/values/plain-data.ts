@@ -1,11 +1,13 @@
 /**
  * Copies any value into size-limited plain data without calling its getters, `toJSON`, `toString` or iterators. Parts
  * that are unreadable, too deep or too large are replaced by a placeholder. The copy is lossy and is meant for display,
- * such as thrown objects and log fields. `backends/codec.ts` stores values without loss.
+ * such as thrown objects and log fields. A response is copied as its status and headers, and requests and secret
+ * headers are left out. `backends/codec.ts` stores values without loss.
  */
 
 import { types } from 'node:util'
-import { holdsCredentials, httpFieldsOf } from './http-objects.ts'
+import { holdsCredentials, httpFieldsOf, isLooseCredential } from './http-objects.ts'
+import { maskedStart } from './secret-text.ts'
 import { isError } from './type-checks.ts'
 
 export interface PlainLimits {
@@ -17,8 +19,8 @@ export interface PlainLimits {
   readonly chars: number
   /** The maximum total length of all strings, including keys. Unlimited if absent. */
   readonly allChars?: number
-  /** If true, a response is copied as its status and headers, and requests and credentials are left out. */
-  readonly isHttpAware?: boolean
+  /** If true, only people read the copy. Credentials are then also masked in text, and looked for outside requests. */
+  readonly isDiagnostic?: boolean
 }
 
 /** Returns well-formed text of at most `chars` code units. Truncated text ends with an ellipsis. */
@@ -40,6 +42,9 @@ export function boundedBytes(text: string, bytes: number): string {
   while (end > 0 && ((encoded[end] ?? 0) & 0xc0) === 0x80) end -= 1
   return `${encoded.toString('utf8', 0, end)}…`
 }
+
+/** Like `boundedBytes`, with the credentials in the text masked. */
+export const maskedBytes = (text: string, bytes: number): string => boundedBytes(maskedStart(text, bytes), bytes)
 
 /** Reads an own data property. Returns undefined if it is missing or is a getter, or if a proxy trap throws. */
 function ownData(value: object, key: string): unknown {
@@ -98,9 +103,9 @@ class PlainCopier {
   }
 
   private copyText(value: string): string {
-    const { chars, allChars } = this.limits
+    const { chars, allChars, isDiagnostic } = this.limits
     const charsMax = allChars === undefined ? chars : Math.max(1, Math.min(chars, allChars - this.chars))
-    const text = boundedText(value, charsMax)
+    const text = boundedText(isDiagnostic ? maskedStart(value, charsMax) : value, charsMax)
     this.chars += text.length
     // Stop the traversal.
     if (allChars !== undefined && this.chars >= allChars) this.partsLeft = Math.min(this.partsLeft, 0)
@@ -130,11 +135,7 @@ class PlainCopier {
   /** A proxy may be revoked or have a trap that throws. It is then replaced by a placeholder. */
   private tryCopyObject(value: object, depth: number, key: string): unknown {
     try {
-      return this.copyObject(
-        (this.limits.isHttpAware && !types.isProxy(value) && httpFieldsOf(value)) || value,
-        depth,
-        key,
-      )
+      return this.copyObject((!types.isProxy(value) && httpFieldsOf(value)) || value, depth, key)
     } catch {
       return '[unreadable]'
     }
@@ -156,7 +157,8 @@ class PlainCopier {
         break
       }
       const property = Object.getOwnPropertyDescriptor(value, key)
-      if (this.limits.isHttpAware && holdsCredentials(ownKey, key, property?.value)) continue
+      if (holdsCredentials(ownKey, key, property?.value)) continue
+      if (this.limits.isDiagnostic && isLooseCredential(value, key, property?.value)) continue
       copy[this.copyText(key)] =
         property !== undefined && 'value' in property ? this.copy(property.value, depth + 1, key) : '[getter]'
     }

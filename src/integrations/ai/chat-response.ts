@@ -26,7 +26,7 @@ const INTERRUPTED = { type: 'error', errorText: 'The stream was interrupted. Cal
 export interface ChatResponseOptions {
   /** The messages of a POST whose body you have already read. Only the last one is used. Default: read from the body. */
   readonly messages?: readonly unknown[] | Unset
-  /** Set to false to keep the model's reasoning from the page. Default true. */
+  /** Set to true to send the model's reasoning to the page. Default false. */
   readonly sendReasoning?: boolean | Unset
   /** Set to false to keep the model's sources from the page. Default true. */
   readonly sendSources?: boolean | Unset
@@ -111,7 +111,7 @@ async function streamMessage(
 /** Like the SDK, keeps the error of a provider's own tool, which the provider needs in the next prompt. */
 function redact(chunk: Part, { sendReasoning, sendSources, onError }: ChatResponseOptions): Part | null {
   const { type, providerExecuted, errorText } = chunk
-  if (sendReasoning === false && type.startsWith('reasoning-')) return null
+  if (sendReasoning !== true && type.startsWith('reasoning-')) return null
   if (sendSources === false && type.startsWith('source-')) return null
   if (onError === undefined || errorText === undefined || providerExecuted) return chunk
   return { ...chunk, errorText: onError(new Error(String(errorText))) }

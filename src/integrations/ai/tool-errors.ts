@@ -5,7 +5,7 @@ import { asError } from './errors.ts'
 import { markersOf, symbolsOf } from './failed-calls.ts'
 import type { Part } from './sdk.ts'
 
-const PLAIN_LIMITS = { depth: 32, parts: 10_000, chars: 100_000, isHttpAware: true }
+const PLAIN_LIMITS = { depth: 32, parts: 10_000, chars: 100_000 }
 
 /** A stored error can have only `name` and `message`. */
 export interface ToolError {

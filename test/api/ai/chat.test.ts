@@ -29,7 +29,7 @@ const approvalIds = (page: Page): string[] =>
 describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defaults }) => {
   async function serve(run: (ctx: JobContext) => unknown) {
     const agent = await startAgent(run)
-    const route = (request: Request) => chatResponse(agent.hf, agent.job.id, request)
+    const route = (request: Request) => chatResponse(agent.hf, agent.job.id, request, { sendReasoning: true })
     const chat = openChat(route)
     const reload = async () => {
       const page = openChat(route)
@@ -221,7 +221,7 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     expect(JSON.stringify([chat.messages, (await reload()).messages])).not.toContain('secret')
   })
 
-  test('keeps reasoning, sources and the text of tool errors from the page on request', async () => {
+  test('keeps reasoning from the page by default, and sources and the text of tool errors on request', async () => {
     const script = usingTools(
       { type: 'reasoning-start', id: 'secret' },
       { type: 'reasoning-end', id: 'secret' },
@@ -231,7 +231,7 @@ describe.each(SDKS)('AI SDK $version', ({ version, ai, mockModel, openChat, defa
     const { hf, job } = await start(script, {
       look: { inputSchema, execute: () => Promise.reject(new Error('secret')) },
     })
-    const options = { sendReasoning: false, sendSources: false, onError: () => 'Oops' }
+    const options = { sendSources: false, onError: () => 'Oops' }
     const text = await (await chatResponse(hf, job.id, new Request('http://localhost/'), options)).text()
     expect([text.includes('secret'), text.includes('Oops')]).toEqual([false, true])
   })

@@ -128,7 +128,7 @@ export function differentialSuite({ harness }: SuiteContext): void {
       return sdk.openChat(async (request) => {
         if (request.method === 'POST')
           jobId = (await hf.enqueue(answerJob, Object(await request.clone().json()).messages)).id
-        return chatResponse(hf, jobId, request)
+        return chatResponse(hf, jobId, request, { sendReasoning: true })
       })
     }
 

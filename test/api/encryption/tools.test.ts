@@ -1,9 +1,11 @@
 /** Tests the CLI and the dashboard on encrypted jobs, with and without the key. */
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { connect, handle, PermanentError } from 'holdfast'
-import { expect, it, onTestFinished } from 'vitest'
+import { connect, defineEntity, type Holdfast, handle, handleEntity, PermanentError } from 'holdfast'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { runInProcess, temporaryFolder } from '../../support/cli.ts'
+import { eventually } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
 import { keyed, MODULE, task } from '../../support/suites/codec/workload.ts'
 
@@ -60,4 +62,87 @@ it('the dashboard shows encrypted values as such, and replays the job but does n
   expect(JSON.stringify(await replay({ requestId: 'a', input: '[encrypted]' }))).toContain('cannot be edited')
   const replayed = (await replay({ requestId: 'b' })) as { id: string }
   expect((await hf.get(replayed.id))?.input).toBe('secret')
+})
+
+describe('without the codec of a live worker', () => {
+  const url = `sqlite:${join(folder, 'live.db')}`
+  const run = (...args: string[]) => runInProcess([...args, '--url', url])
+  const counter = defineEntity('counter', { initial: () => 0 })
+  const ids = { waiting: '', dead: '', unrelated: '' }
+  let hf: Holdfast
+  let keyless: Holdfast
+
+  beforeAll(async () => {
+    hf = await connect(url, { ...keyed(1), logger: silent })
+    keyless = await connect(url, { logger: silent })
+    ids.waiting = (await hf.enqueue(task, null, { delay: '1d' })).id
+    ids.unrelated = (await keyless.enqueue('unrelated', null)).id
+    // This job is older than the codec.
+    const dead = await keyless.enqueue(task, 'plain')
+    ids.dead = dead.id
+    await hf.schedule('nightly', task, 'secret', { every: '1d' })
+    const failing = handle(task, () => Promise.reject(new PermanentError('declined')))
+    await hf.worker({ handlers: [failing, handleEntity(counter, { add: (count) => count })] })
+    await dead.result().catch(() => null)
+    await eventually(async () => (await hf.workers()).length > 0, 'the heartbeat')
+  })
+  afterAll(() => Promise.all([hf.close(), keyless.close()]))
+
+  const storedBytes = (): string => ['', '-wal'].map((end) => readFileSync(join(folder, `live.db${end}`))).join('')
+
+  it('the CLI refuses to store a new value', async () => {
+    const value = '{"card":"leaked"}'
+    writeFileSync(join(folder, 'inputs.jsonl'), value)
+    const commands = [
+      ['enqueue', 'task', value],
+      ['enqueue', 'task', '--jsonl', join(folder, 'inputs.jsonl')],
+      ['signal', ids.waiting, 'go', value],
+      ['event', 'paid', 'order-1', value],
+      ['replay', ids.dead, '--input', value],
+      ['entity', 'send', 'counter', 'a', 'add', value],
+    ]
+    const refused = { code: 2, stderr: expect.stringContaining('Pass --codec') }
+    for (const command of commands) expect(await run(...command), command.join(' ')).toMatchObject(refused)
+    expect(await run('entities', 'counter', '--state', 'a', '--send', 'add', '--input', value, '--yes')).toMatchObject(
+      refused,
+    )
+    for (const command of commands)
+      expect(await run(...command, '--codec', fileURLToPath(MODULE))).toMatchObject({ code: 0 })
+    expect(storedBytes()).not.toContain('leaked')
+  })
+
+  it('the CLI still copies stored values, and writes for other workers', async () => {
+    const commands = [
+      ['replay', ids.dead],
+      ['schedule', 'run', 'nightly'],
+      ['signal', ids.waiting, 'empty'],
+      ['signal', ids.unrelated, 'go', '1'],
+      ['enqueue', 'unrelated', '1'],
+      ['enqueue', 'task', '1', '--queue', 'other'],
+      ['entity', 'delete', 'counter', 'b', '--erase', '--yes'],
+    ]
+    for (const command of commands) expect(await run(...command), command.join(' ')).toMatchObject({ code: 0 })
+  })
+
+  it('the dashboard refuses to store a new value', async () => {
+    const dashboard = keyless.dashboard({
+      authorize: () => ({ can: ['enqueue', 'replay', 'signal', 'send'], inputs: true }),
+    })
+    const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: 'http://localhost' }
+    const bodies = {
+      jobs: { type: 'task', input: 'leaked' },
+      [`jobs/${ids.waiting}/signal`]: { requestId: 'a', name: 'go', value: 'leaked' },
+      [`jobs/${ids.dead}/replay`]: { requestId: 'b', input: 'leaked' },
+      'entities/default/counter/send': { requestId: 'c', key: 'a', type: 'add', input: 'leaked' },
+    }
+    for (const [path, body] of Object.entries(bodies)) {
+      const request = new Request(`http://localhost/api/${path}`, {
+        method: 'POST',
+        headers,
+        body: JSON.stringify(body),
+      })
+      expect(await (await dashboard(request)).text(), path).toContain('has a codec')
+    }
+    expect(storedBytes()).not.toContain('leaked')
+  })
 })

@@ -4,6 +4,7 @@ import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-ho
 import {
   CompositePropagator,
   isTracingSuppressed,
+  suppressTracing,
   W3CBaggagePropagator,
   W3CTraceContextPropagator,
 } from '@opentelemetry/core'
@@ -62,6 +63,36 @@ it('passes baggage to the handler, its steps, retries, replays and the jobs that
   await asTenant('operator', () => hf.replay(id))
   await hf.runUntilEmpty({ handlers, concurrency: 1 })
   expect([...seen].sort()).toEqual(expected)
+})
+
+it('keeps the baggage of the request that started a worker or a consumer from all handlers', async () => {
+  const hf = await open()
+  const [part, undo] = [defineJob('part'), defineJob('undo')]
+  const caller = defineJob('caller', { retry: retry.none(), onDead: undo })
+  const seen: unknown[] = []
+  const see = (): void => void seen.push(tenant())
+  const handlers = [
+    handle(caller, async (_, ctx) => {
+      see()
+      await ctx.step('step', see)
+      await ctx.invokeMany('parts', part, [1, 2, 3], { concurrency: 1 })
+      throw new Error('out of stock')
+    }),
+    handle(part, see),
+    handle(undo, () => void seen.push(tenant(), 'undone')),
+  ]
+  await asTenant('first', () => hf.worker({ handlers }))
+  await asTenant('first', () => hf.stream('events').consume('group', () => void seen.push(tenant(), 'consumed')))
+  await hf.enqueue(caller, null)
+  await hf.stream('events').publish('happened', null)
+  await eventually(() => seen.includes('undone') && seen.includes('consumed'), 'the hook and the event')
+  expect(new Set(seen)).toEqual(new Set([null, 'undone', 'consumed']))
+})
+
+it('stores no trace id if the enqueue was not traced', async () => {
+  const hf = await open()
+  const { id } = await context.with(suppressTracing(context.active()), () => hf.enqueue('mail.send', null))
+  expect((await hf.get(id))?.traceId).toBeNull()
 })
 
 it('passes the trace id and baggage of a cancelled job to its hook', async () => {

@@ -103,6 +103,7 @@ async function storeErrors(hf: Holdfast, secret: Secret): Promise<void> {
     await ctx.step('step', fail('step error'), { retry: retry.none() }).catch(() => null)
     await ctx.invoke('call', echo, null, options).catch(() => null)
     if (ctx.attempt === 1) throw new Error(secret('retried error'))
+    ctx.log.info({ note: secret('logged error field') }, secret('logged error note'))
     ctx.log.error(new Error(secret('logged error')))
     throw new PermanentError(secret('error'), { code: 'DECLINED', cause: new Error(secret('cause')) })
   })
@@ -120,7 +121,10 @@ async function storeErrors(hf: Holdfast, secret: Secret): Promise<void> {
     failure: { message: secret(kind) },
   }))
   expect(await hf.steps(id)).toMatchObject(steps)
-  expect(await hf.logs(id)).toMatchObject([{ msg: secret('logged error') }])
+  expect(await hf.logs(id)).toMatchObject([
+    { msg: secret('logged error note'), fields: { note: secret('logged error field') } },
+    { msg: secret('logged error') },
+  ])
   expect((await hf.get(invalid.id))?.lastFailure?.message).toContain(secret('validation'))
 
   const stream = hf.stream('poison')

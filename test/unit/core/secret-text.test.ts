@@ -1,0 +1,44 @@
+/** Masks credentials in the text of failures and log lines. The tests of the CLI's text cover plain URLs. */
+import { expect, it } from 'vitest'
+import { toFailure } from '#dist/src/core/failure.js'
+import { loggedLine } from '#dist/src/core/values/log-fields.js'
+import { maskedStart } from '#dist/src/core/values/secret-text.js'
+
+const mask = (text: string): string => maskedStart(text, text.length)
+
+it.each([
+  ["postgres://app:a/b?c#d'e@db/shop", 'postgres://***@db/shop'],
+  ['redis://:p@ss@cache:6379', 'redis://***@cache:6379'],
+  ['https://token@git.example.org/a.git', 'https://***@git.example.org/a.git'],
+  ['GET /v1?page=2&api_key=abc&access_token=def failed', 'GET /v1?page=2&api_key=***&access_token=*** failed'],
+  ['{"Authorization":"Basic YTpi=="}', '{"Authorization":"Basic ***"}'],
+])('masks %s', (text, masked) => {
+  expect([mask(text), mask(masked)]).toEqual([masked, masked])
+})
+
+it.each([
+  'http://localhost:4873/@scope/name',
+  'http://[::1]:80/@scope/name',
+  'https://example.org/?to=a@example.org',
+  'at run (file:///C:/app/node_modules/@scope/name/index.js:1:2)',
+  'Basic authentication failed for a@example.org',
+])('leaves %s unchanged', (text) => {
+  expect(mask(text)).toBe(text)
+})
+
+it('leaves no part of a password at the cut of a long text', () => {
+  for (let padding = 0; padding < 40; padding += 1) {
+    const textCutAt = (limit: number): string => `${' '.repeat(limit - padding)}postgres://app:QQQQQQQQQQ@db/shop`
+    const shown = [toFailure(new Error(textCutAt(2_000))).message, loggedLine({ text: textCutAt(16_384) }, '')]
+    expect(JSON.stringify(shown)).not.toContain('Q')
+  }
+})
+
+// A pattern that takes quadratic time would need hours for these.
+it.each(['a', 'a://', 'a://b:c', 'a://b:c/', ':', '1', '?token', 'authorization: ', '\\'])(
+  'masks many times %s',
+  (unit) => {
+    for (const start of ['', 'a://', 'a://b:', '?token='])
+      expect(mask(`${start}${unit.repeat(200_000)} a://b:QQ@c`)).not.toContain('Q')
+  },
+)
