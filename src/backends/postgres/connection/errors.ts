@@ -268,7 +268,7 @@ function cannotConnect(server: string, error: Error): HoldfastError {
 }
 
 const CERTIFICATE_ADVICE: Readonly<Record<CertificateProblem, string>> = {
-  name: '; its certificate is for another host name: connect to that host, or set sslmode=verify-ca',
+  name: '; its certificate is for another host name: connect to that host, or set sslmode=verify-ca and sslrootcert=FILE',
   date: '; its certificate is expired or not yet valid: renew it, or check the system clock',
   authority: '; its certificate is signed by an unknown authority: pass the CA certificate with sslrootcert=FILE',
 }
@@ -321,18 +321,6 @@ export function closed(server: string): HoldfastError {
 /** Whether retrying cannot help, because the credentials, version or settings are wrong. */
 export function isFinal(error: unknown): error is HoldfastError {
   return isHoldfastError(error) && !error.retryable
-}
-
-/** How OpenSSL, Node and the driver report a broken handshake. */
-const HANDSHAKE_FAILED = /SSL routines|before secure TLS connection|error establishing an SSL connection/
-
-/** Whether a try with TLS was refused or failed in the handshake, as opposed to a server that is slow, down or busy. */
-export function isTlsFailure(error: unknown): boolean {
-  if (!isHoldfastError(error)) return false
-  const sqlState = sqlStateOf(error)
-  // A server that sends an error has completed the handshake, but pg_hba.conf can still refuse encrypted connections.
-  if (sqlState !== undefined) return sqlState === '28000'
-  return !error.retryable || HANDSHAKE_FAILED.test(error.message)
 }
 
 /** The error for a server or pooler that rejects the `options` of the URL, or null if `error` has another cause. */

@@ -10,20 +10,15 @@ import type { Endpoint } from './location.ts'
  * UTF-8.
  */
 const IGNORED_PARAMETERS: ReadonlySet<string> = new Set([
-  // Holdfast does not use channel binding, nor does the driver in most applications. `require` is meant for libpq.
-  'channel_binding',
   'client_encoding',
   'connect_timeout',
   'fallback_application_name',
-  'gssencmode',
   'keepalives',
   'keepalives_count',
   'keepalives_idle',
   'keepalives_interval',
   'pool_timeout',
   'socket_timeout',
-  'sslaccept',
-  'sslnegotiation',
   'sslsni',
   'statement_cache_size',
   'supa',

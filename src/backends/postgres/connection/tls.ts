@@ -1,4 +1,4 @@
-/** Reads the TLS files named in a URL and builds the driver's `ssl` option. */
+/** Reads the TLS files of a connection and builds the driver's `ssl` option. */
 import { readFileSync } from 'node:fs'
 import type { ClientConfig } from 'pg'
 import { HoldfastError } from '../../../core/errors.ts'
@@ -26,7 +26,7 @@ function read(parameter: string, path: string | undefined): Buffer | undefined {
     // An asynchronous read would wait for libuv's thread pool, which handlers can fill.
     return readFileSync(path)
   } catch (cause) {
-    const message = `url: cannot read the file given in parameter ${parameter}`
+    const message = `url: cannot read the file given in ${parameter}`
     throw new HoldfastError('INVALID_URL', message, { details: { field: 'url' }, cause })
   }
 }

@@ -130,10 +130,10 @@ function listeningOf(pool: Pool, wiring: Wiring): PoolListening {
 
 function listenSourceAt(target: Target, wiring: Wiring, firstIndex: () => number = () => 0): ListenSource {
   const tls = driverTls(target.tls)
-  const { endpoints } = target
+  const { endpoints, variables } = target
   const connectLimit = new ConnectLimit(wiring.limits.connectMs, endpoints.length)
   return {
-    server: serverOf(target),
+    server: serverOf(target) + (variables === undefined ? '' : ` (with ${variables.join(', ')} from the environment)`),
     connectLimit,
     makeClient: (attempt) => {
       const index = (firstIndex() + attempt) % endpoints.length

@@ -1,4 +1,4 @@
-/** Tests that `PGSSLMODE` turns on TLS where that works, and never stops a connection that works without TLS. */
+/** Tests that the TLS that `PGSSLMODE` asks for is used by every connection, and is never weakened. */
 import { once } from 'node:events'
 import { type AddressInfo, createConnection, createServer, type Socket } from 'node:net'
 import { connect, defineJob, type Holdfast, handle, migrate } from 'holdfast'
@@ -9,7 +9,7 @@ import { expectEventually } from '../../../support/expect-eventually.ts'
 import { failureOf } from '../../../support/failure-of.ts'
 import { freePort } from '../../../support/servers/free-port.ts'
 import { PostgresServer } from '../../../support/servers/postgres-server.ts'
-import { recordWarnings } from '../../../support/warnings.ts'
+import { silent } from '../../../support/silent.ts'
 
 // Guarantees: P19.
 
@@ -38,8 +38,7 @@ let clients = 0
 /** Connects under a new application name, by which `sessionsOn` finds the client's sessions. */
 async function open(url: string) {
   const name = `client${++clients}`
-  const { logger, warnings } = recordWarnings()
-  const hf = await connect(`${url}${url.includes('?') ? '&' : '?'}application_name=${name}`, { logger })
+  const hf = await connect(`${url}${url.includes('?') ? '&' : '?'}application_name=${name}`, { logger: silent })
   onTestFinished(() => hf.close())
   // Later connections must not depend on the variables, and the test's own `pg` clients would read them.
   vi.unstubAllEnvs()
@@ -49,15 +48,13 @@ async function open(url: string) {
        WHERE application_name IN ('${name}', '${name} leases', '${name}-listen')`,
     )
   const expectTls = (server: PostgresServer, isEncrypted: boolean) =>
-    // The connection that was not chosen closes in the background.
     expectEventually(async () => [...new Set((await sessionsOn(server)).map(({ ssl }) => ssl))]).toEqual([isEncrypted])
-  const tlsWarnings = () => warnings.filter(({ code }) => code === 'TLS_NOT_USED').map(({ msg }) => msg)
-  return { hf, name, sessionsOn, expectTls, tlsWarnings }
+  return { hf, name, sessionsOn, expectTls }
 }
 
 const startWorker = (hf: Holdfast) => hf.worker({ handlers: [handle(defineJob('task'), () => '')] })
 
-type Treatment = 'forward' | 'hang' | 'close' | 'decline' | 'garble'
+type Treatment = 'forward' | 'close' | 'decline'
 const SSL_REQUEST = 80_877_103
 
 /** A proxy that treats each connection by whether it asks for TLS. `requests` records that for each one. */
@@ -74,8 +71,6 @@ async function proxyTo(server: PostgresServer, treat: (isTls: boolean, index: nu
       const treatment = treat(isTls, requests.push(isTls) - 1)
       if (treatment === 'close') socket.destroy()
       else if (treatment === 'decline') socket.write('N')
-      else if (treatment === 'hang') socket.write('S')
-      else if (treatment === 'garble') socket.once('data', () => socket.write('this is not TLS')).write('S')
       else {
         const upstream = track(createConnection(server.port, '127.0.0.1'))
         upstream.write(first)
@@ -107,30 +102,26 @@ async function socketTo(server: PostgresServer): Promise<string> {
 describe('a URL that says nothing about TLS', () => {
   test.each(['require', 'no-verify', 'verify-ca', 'verify-full'])('uses TLS with PGSSLMODE=%s', async (mode) => {
     setVariables(mode, mode.startsWith('verify') ? offering.certificatePath : '')
-    const { expectTls, tlsWarnings } = await open(offering.url)
+    const { expectTls } = await open(offering.url)
     await expectTls(offering, true)
-    expect(tlsWarnings()).toEqual([])
   })
 
-  test.each(['', 'disable', 'allow', 'prefer', 'nonsense'])("ignores PGSSLMODE='%s'", async (mode) => {
+  test.each(['', 'disable', 'allow', 'prefer'])("connects without TLS with PGSSLMODE='%s'", async (mode) => {
     setVariables(mode, '/nowhere')
-    const { expectTls, tlsWarnings } = await open(offering.url)
+    const { expectTls } = await open(offering.url)
     await expectTls(offering, false)
-    expect(tlsWarnings()).toEqual([])
   })
 
   test('ignores the variable on a Unix socket', async () => {
     setVariables('require')
-    const { expectTls, tlsWarnings } = await open(`postgres://holdfast@/postgres?host=${await socketTo(offering)}`)
+    const { expectTls } = await open(`postgres://holdfast@/postgres?host=${await socketTo(offering)}`)
     await expectTls(offering, false)
-    expect(tlsWarnings()).toEqual([])
   })
 
   test('connects through a Unix socket in a list of hosts', async () => {
     setVariables('require')
     const hosts = `127.0.0.1:${await freePort()},${await socketTo(plain)}`
-    const { tlsWarnings } = await open(`postgres://holdfast@${hosts}/postgres`)
-    expect(tlsWarnings()).toEqual([])
+    await (await open(`postgres://holdfast@${hosts}/postgres`)).expectTls(plain, false)
   })
 
   test('uses TLS on the second host if the first is down', async () => {
@@ -139,73 +130,56 @@ describe('a URL that says nothing about TLS', () => {
     await (await open(`postgres://holdfast@${hosts}/postgres`)).expectTls(offering, true)
   })
 
-  test.each([1, 2, 3, 4])('uses TLS if the server is down for the first %i connections', async (count) => {
-    const { url } = await proxyTo(offering, (_, index) => (index < count ? 'close' : 'forward'))
+  test('uses TLS if the server is down at first', async () => {
+    const { url } = await proxyTo(offering, (_, index) => (index < 2 ? 'close' : 'forward'))
     setVariables('require')
     await (await open(url)).expectTls(offering, true)
-  })
-
-  test('reaches a server that requires TLS and starts just after the first try', async () => {
-    const { url } = await proxyTo(requiring, (_, index) => (index === 0 ? 'close' : 'forward'))
-    setVariables('require')
-    await (await open(url)).expectTls(requiring, true)
   })
 })
 
 test.each(['sslmode=disable', 'ssl=false'])('%s in the URL overrides the variable', async (parameter) => {
   setVariables('require')
-  const { expectTls, tlsWarnings } = await open(`${offering.url}?${parameter}`)
+  const { expectTls } = await open(`${offering.url}?${parameter}`)
   await expectTls(offering, false)
-  expect(tlsWarnings()).toEqual([])
 })
 
-describe('connect() falls back to no TLS, and warns once', () => {
-  test('if the server has no TLS', async () => {
-    setVariables('require')
-    const { tlsWarnings } = await open(plain.url)
-    expect(tlsWarnings()).toEqual([expect.stringMatching(/PGSSLMODE.*does not support/)])
-  })
-
+describe('a failed connect names the variable', () => {
   test.each([
-    ['the authority is unknown', 'verify-full', () => '', 'unknown authority'],
-    ['PGSSLROOTCERT is for another server', 'require', () => requiring.certificatePath, 'certificate'],
-    ['PGSSLROOTCERT is missing', 'verify-ca', () => '/nowhere', 'cannot read'],
-  ])('if %s', async (_, mode, root, cause) => {
+    ['the server has no TLS', 'require', () => plain.url, () => '', 'does not support'],
+    ['the authority is unknown', 'verify-full', () => offering.url, () => '', 'unknown authority'],
+    ['the root is for another server', 'require', () => offering.url, () => requiring.certificatePath, 'certificate'],
+    ['the root is missing', 'verify-ca', () => offering.url, () => '/nowhere', 'cannot read'],
+    [
+      'the certificate is for another host name',
+      'verify-full',
+      () => offering.url.replace('localhost', '127.0.0.1'),
+      () => offering.certificatePath,
+      'another host name',
+    ],
+  ])('if %s', async (_, mode, url, root, cause) => {
     setVariables(mode, root())
-    const { expectTls, tlsWarnings } = await open(offering.url)
-    await expectTls(offering, false)
-    expect(tlsWarnings()).toEqual([expect.stringContaining(cause)])
+    for (const call of [connect, migrate])
+      expect((await failureOf(call(url()))).message).toMatch(new RegExp(`${cause}.*PGSSLMODE`))
   })
 
-  test('if the certificate is for another host name', async () => {
-    setVariables('verify-full', offering.certificatePath)
-    const { tlsWarnings } = await open(offering.url.replace('localhost', '127.0.0.1'))
-    expect(tlsWarnings()).toEqual([expect.stringContaining('another host name')])
-  })
-
-  test.each(['hang', 'close'] as const)('if the server answers each TLS request with a %s', async (treatment) => {
-    const { url } = await proxyTo(offering, (isTls) => (isTls ? treatment : 'forward'))
+  test('if the server closes each connection that asks for TLS', async () => {
+    const { url, requests } = await proxyTo(offering, (isTls) => (isTls ? 'close' : 'forward'))
     setVariables('require')
-    const { expectTls, tlsWarnings } = await open(url)
-    await expectTls(offering, false)
-    expect(tlsWarnings()).toHaveLength(1)
+    expect((await failureOf(connect(url, { callDeadline: 200 }))).message).toContain('PGSSLMODE')
+    expect(requests).not.toContain(false)
+  })
+
+  test.each(['doctor', 'move'])('in holdfast %s', async (command) => {
+    const source = `sqlite:${temporaryFolder()}/jobs.db`
+    await migrate(source)
+    const flags = command === 'move' ? ['--url', source, '--to', offering.url, '--dry-run'] : ['--url', offering.url]
+    const { code, stdout, stderr } = await runCli([command, ...flags], { env: { PGSSLMODE: 'verify-full' } })
+    expect(code).not.toBe(0)
+    expect(stdout + stderr).toMatch(/unknown authority.*PGSSLMODE/s)
   })
 })
 
-test('the error has both causes if the server refuses both tries', async () => {
-  setVariables('require')
-  const failure = await failureOf(connect(requiring.urlOf({ password: 'wrong' })))
-  expect(failure.code).toBe('STORE_DENIED')
-  expect(failure.message).toMatch(/pg_hba.*PGSSLMODE.*password authentication failed/)
-})
-
-test('doctor shows the warning, and still passes', async () => {
-  const url = plain.urlOf({ database: await plain.createDatabase() })
-  const { code, stderr } = await runCli(['doctor', '--url', url], { env: { PGSSLMODE: 'require' } })
-  expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining('PGSSLMODE requires TLS') })
-})
-
-describe('the decision', () => {
+describe('the mode', () => {
   test('holds for migrations, LISTEN and the lease thread', async () => {
     const url = requiring.urlOf({ database: await requiring.createDatabase() })
     setVariables('require')
@@ -239,30 +213,12 @@ describe('the decision', () => {
     expect(proxy.requests.slice(earlier)).not.toContain(false)
   })
 
-  test.each([
-    ['has TLS', 'forward', true],
-    ['has no TLS', 'decline', false],
-    ['breaks the handshake', 'garble', false],
-    ['is too slow at first', 'hang', true],
-    ['is down at first', 'close', true],
-  ] as const)('keeps a listen URL working whose server %s', async (_, treatment, hasTls) => {
-    let isOpen = false
-    const proxy = await proxyTo(offering, (isTls) => (isTls && !(isOpen && hasTls) ? treatment : 'forward'))
+  test('holds for a listen URL whose server has no TLS', async () => {
+    const proxy = await proxyTo(offering, (isTls) => (isTls ? 'decline' : 'forward'))
     setVariables('require')
-    const listen = `${proxy.url}?application_name=client${clients + 1}-listen`
-    const { hf, sessionsOn, tlsWarnings } = await open(offering.urlOf({ parameters: { listen } }))
-    expect(proxy.requests).toEqual([true])
-    isOpen = true
+    const { hf } = await open(offering.urlOf({ parameters: { listen: proxy.url } }))
     await startWorker(hf)
-    const listening = async () => (await sessionsOn(offering)).filter(({ name }) => name.endsWith('listen'))
-    await expectEventually(listening).toMatchObject([{ ssl: hasTls }])
-    expect(tlsWarnings()).toHaveLength(hasTls ? 0 : 1)
-  })
-
-  test('is not made for a listen URL by migrate()', async () => {
-    const proxy = await proxyTo(offering, () => 'hang')
-    setVariables('require')
-    await migrate(offering.urlOf({ parameters: { listen: proxy.url } }))
-    expect(proxy.requests).toEqual([])
+    await eventually(() => proxy.requests.length > 1, 'a second try')
+    expect(proxy.requests).not.toContain(false)
   })
 })

@@ -1,6 +1,6 @@
 /** Tests parsing and validation of PostgreSQL URLs and pool options. */
 import { Client, Pool } from 'pg'
-import { describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
 import { isPostgresPool, locationOfPool } from '#dist/src/backends/postgres/connection/caller-pool.js'
 import { serverOf } from '#dist/src/backends/postgres/connection/location.js'
 import { isPostgresUrl, parsePostgresUrl, parseTarget } from '#dist/src/backends/postgres/connection/url.js'
@@ -55,7 +55,13 @@ describe('a URL', () => {
     ['postgres://h?application_name=a+b%20c', { applicationName: 'a+b c' }],
     ['postgres://h/db/', { database: 'db' }],
     ['postgres://h?sslmode=disable', {}],
-    ['postgres://h?sslmode=require&channel_binding=require', { tls: { ...NO_TLS, mode: 'require' } }],
+    ['postgres://h?sslmode=require&channel_binding=require', { tls: { ...NO_TLS, mode: 'verify-full' } }],
+    ['postgres://h?sslmode=require&channel_binding=prefer', { tls: { ...NO_TLS, mode: 'require' } }],
+    ['postgres://h?sslaccept=strict', { tls: { ...NO_TLS, mode: 'verify-full' } }],
+    ['postgres://h?sslmode=disable&sslaccept=strict', {}],
+    ['postgres://h?sslmode=verify-ca', { tls: { ...NO_TLS, mode: 'verify-full' } }],
+    ['postgres://h?sslmode=require&sslrootcert=system', { tls: { ...NO_TLS, mode: 'verify-full' } }],
+    ['postgres://h?sslnegotiation=direct', { tls: { ...NO_TLS, mode: 'verify-full', isDirect: true } }],
     ['postgres://h?sslmode=no-verify', { tls: { ...NO_TLS, mode: 'require' } }],
     ['postgres://h?ssl=true', { tls: { ...NO_TLS, mode: 'verify-full' } }],
     ['postgres://h?ssl=false&connect_timeout=10&supa=base-pooler.x&options=', {}],
@@ -95,6 +101,7 @@ describe('a URL', () => {
     const direct = { ...TARGET, endpoints: [{ host: 'direct', port: 5432 }], user: 'u', password: 'p', database: 'db' }
     const tls = { ...NO_TLS, mode: 'require' }
     expect(listen('postgres://direct')).toEqual({ ...direct, tls })
+    expect(listen('postgres://direct?sslnegotiation=postgres')).toEqual({ ...direct, tls })
     expect(listen('postgres://u@direct')).toEqual({ ...direct, tls })
     expect(listen('postgres://other@direct/x')).toEqual({
       ...direct,
@@ -156,6 +163,9 @@ describe('a URL', () => {
     'postgres://h?sslmode=allow',
     'postgres://h?sslmode=prefer',
     'postgres://h?sslmode=yes',
+    'postgres://h?channel_binding=required',
+    'postgres://h?sslmode=disable&channel_binding=require',
+    'postgres://h?sslmode=disable&sslnegotiation=direct',
     'postgres://h?ssl=maybe',
     'postgres://h?options=-c%20a%3D%00',
     'postgres://h?connection_limit=none',
@@ -197,6 +207,42 @@ describe('a URL', () => {
     }
     const { target } = parsePostgresUrl(`postgres://u:${secret}@a,b:1/db`)
     expect(serverOf(target)).toBe('a:5432, b:1, database db')
+  })
+})
+
+describe('an environment variable', () => {
+  afterEach(() => void vi.unstubAllEnvs())
+  function targetOf(url: string, env: Readonly<Record<string, string>>) {
+    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
+    return parseTarget(url)
+  }
+
+  test.each([
+    ['', { PGSSLMODE: 'verify-full', PGSSLROOTCERT: '/r' }, { mode: 'verify-full', rootFile: '/r' }],
+    ['sslmode=require', { PGSSLMODE: 'disable', PGSSLROOTCERT: '/r' }, { mode: 'verify-ca', rootFile: '/r' }],
+    ['sslmode=require', { PGSSLMODE: 'nonsense' }, { mode: 'require' }],
+    ['sslmode=no-verify', { PGSSLROOTCERT: '/r' }, { mode: 'require' }],
+    ['sslrootcert=/u', { PGSSLMODE: 'verify-ca', PGSSLROOTCERT: '/r' }, { mode: 'verify-ca', rootFile: '/u' }],
+    ['sslmode=disable', { PGSSLROOTCERT: 'system', PGCHANNELBINDING: 'require' }, {}],
+    ['sslnegotiation=postgres', { PGSSLMODE: 'require' }, { mode: 'require' }],
+    ['channel_binding=require', { PGSSLMODE: 'disable' }, { mode: 'verify-full' }],
+    ['', { PGCHANNELBINDING: 'require' }, { mode: 'verify-full' }],
+    ['', { PGSSLMODE: 'prefer', PGSSLROOTCERT: '/r', PGSSLCERT: '/c' }, {}],
+    ['sslmode=require', { PGSSLCERT: '/c' }, { mode: 'require' }],
+    ['sslmode=require&sslcert=/c', { PGSSLKEY: '/k' }, { mode: 'require', certificateFile: '/c', keyFile: '/k' }],
+  ])('supplies the TLS settings that ?%s omits: %j', (query, env, tls) => {
+    expect(targetOf(`postgres://h?${query}`, env).tls).toEqual({ ...NO_TLS, ...tls })
+  })
+
+  test('supplies the port of each host that has none', () => {
+    const { endpoints, variables } = targetOf('postgres://a:1,b', { PGPORT: '7' })
+    expect([endpoints.map(({ port }) => port), variables]).toEqual([[1, 7], ['PGPORT']])
+    expect(targetOf('postgres:///db?host=/x', { PGPORT: '7' }).endpoints).toEqual([{ host: '/x', port: 7 }])
+    expect(targetOf('postgres://h:5432', { PGPORT: 'nonsense' })).toEqual(TARGET)
+  })
+
+  test.each(['PGPORT', 'PGSSLMODE', 'PGCHANNELBINDING', 'PGSSLNEGOTIATION'])('%s is rejected by name', (name) => {
+    expect(() => targetOf('postgres://h', { [name]: 'verify_full' })).toThrow(`the environment variable ${name}`)
   })
 })
 
