@@ -7,6 +7,7 @@ import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { dashboard, toNodeHandler } from 'holdfast/node'
+import { behindLogin } from '../admin-login.mjs'
 import { hf } from './entities.mjs'
 import { route } from './routes.mjs'
 
@@ -15,7 +16,7 @@ const [html, css] = ['index.html', 'page.css'].map((name) => readFileSync(pathOf
 const bundling = { bundle: true, minify: true, format: 'esm', jsx: 'automatic', write: false }
 const [script] = (await build({ entryPoints: [pathOf('page.jsx')], ...bundling })).outputFiles
 
-const serveDashboard = dashboard(hf, { basePath: '/dashboard' })
+const serveDashboard = behindLogin(dashboard(hf, { basePath: '/dashboard', authorize: () => 'act' }))
 const serveApi = toNodeHandler(route)
 const server = createServer((request, response) => {
   if (request.url.startsWith('/dashboard')) serveDashboard(request, response)

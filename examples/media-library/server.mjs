@@ -4,13 +4,14 @@ import './requirements.mjs'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { dashboard, toNodeHandler } from 'holdfast/node'
+import { behindLogin } from '../admin-login.mjs'
 import { workerOptions } from './jobs.mjs'
 import { hf, recover } from './library.mjs'
 import { route } from './routes.mjs'
 
 await recover()
 
-const admin = dashboard(hf, { basePath: '/dashboard' })
+const admin = behindLogin(dashboard(hf, { basePath: '/dashboard', authorize: () => 'act' }))
 const library = toNodeHandler(route)
 const server = createServer((request, response) =>
   (request.url.startsWith('/dashboard') ? admin : library)(request, response),

@@ -4,6 +4,7 @@ import { createServer } from 'node:http'
 import { connect } from 'holdfast'
 import { dashboard, toNodeHandler } from 'holdfast/node'
 import { handleMachine } from 'holdfast/xstate'
+import { behindLogin } from '../admin-login.mjs'
 import { order } from './order.mjs'
 import { route } from './routes.mjs'
 import { serviceHandlers } from './services.mjs'
@@ -12,7 +13,7 @@ const hf = await connect('sqlite:./order-machine.db')
 // With this short lease, an order continues within seconds after `kill -9`. The default of 30 s suits production.
 await hf.worker({ handlers: [handleMachine(order), ...serviceHandlers], concurrency: 8, lease: '2s', reap: '500ms' })
 
-const admin = dashboard(hf, { basePath: '/dashboard' })
+const admin = behindLogin(dashboard(hf, { basePath: '/dashboard', authorize: () => 'act' }))
 const shop = toNodeHandler((request) => route(hf, request))
 const server = createServer((request, response) =>
   (request.url.startsWith('/dashboard') ? admin : shop)(request, response),

@@ -14,7 +14,7 @@ import type { ScheduleInfo } from '../rules/schedules/schedule-info.ts'
 import type { ListedWorker } from '../worker/worker-list.ts'
 import type { ApiResponse, CauseInfo, Count, JobRow } from './job-api.ts'
 
-/** The permissions that `'act'` and `can: 'all'` grant. Every authorized user can read. */
+/** The permissions that `'act'` and `can: 'all'` grant. */
 export const ABILITIES = [
   'replay',
   'cancel',

@@ -1,11 +1,7 @@
-/**
- * `holdfast dashboard` serves the dashboard until it receives a signal. The printed link contains an access key. The
- * first request moves the key into a cookie and removes it from the URL, so that browser history and shared links do
- * not grant access.
- */
-import { randomBytes, timingSafeEqual } from 'node:crypto'
+/** `holdfast dashboard` serves the dashboard until it receives a signal. The printed link contains an access key. */
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { createKey, exchangeKey, hasKeyCookie, matchesKey } from '../../core/http/access-key.ts'
 import type { DashboardHandler, Holdfast } from '../../index.ts'
 import { toNodeHandler } from '../../integrations/adapters/node.ts'
 import { type Command, type CommandContext, userName, withStore } from '../command.ts'
@@ -52,20 +48,19 @@ async function serve(
 ): Promise<void> {
   const token = enqueueToken(context)
   const host = textFlag(context.flags, 'host') ?? '127.0.0.1'
-  const key = randomBytes(24).toString('base64url')
+  const key = createKey()
   const server = createServer()
   try {
     const ports = port === undefined ? Array.from({ length: PORTS_TRIED }, (_, index) => DEFAULT_PORT + index) : [port]
     const boundPort = await listen(server, host, ports)
-    const cookie = `holdfast-${boundPort}`
     const name = userName() ?? 'somebody'
     const dashboard = store.dashboard({
       authorize: (request) => {
-        if (token !== null && isProducer(request, token.value)) return { name: 'enqueue token', can: ['enqueue'] }
-        return matchesKey(readCookie(request.headers, cookie), key) ? { name, can: 'all' } : null
+        if (token !== null && hasToken(request, token.value)) return { name: 'enqueue token', can: ['enqueue'] }
+        return hasKeyCookie(request, key) ? { name, can: 'all' } : null
       },
     })
-    server.on('request', toNodeHandler(withKey(dashboard, { key, cookie })))
+    server.on('request', toNodeHandler(withKey(dashboard, key)))
     // The first request loads the dashboard code. Make it now so that the user does not wait for it.
     await dashboard(new Request('http://localhost/'))
     const url = `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}/?key=${key}`
@@ -91,17 +86,14 @@ function enqueueToken({
 }: CommandContext): { readonly value: string; readonly isGenerated: boolean } | null {
   if (flags['allow-enqueue'] !== true) return null
   const value = env.HOLDFAST_ENQUEUE_TOKEN ?? ''
-  if (value === '') return { value: randomBytes(24).toString('base64url'), isGenerated: true }
+  if (value === '') return { value: createKey(), isGenerated: true }
   if (value.length >= TOKEN_CHARS_MIN && /^[!-~]+$/.test(value)) return { value, isGenerated: false }
   throw new UsageError(
     `HOLDFAST_ENQUEUE_TOKEN: expected at least ${TOKEN_CHARS_MIN} ASCII characters without spaces; create a token with openssl rand -hex 24`,
   )
 }
 
-/** The token is valid only for the enqueue route, because every authorized user could otherwise read all jobs. */
-const isProducer = ({ method, url, headers }: Request, token: string): boolean =>
-  method === 'POST' &&
-  new URL(url).pathname === '/api/jobs' &&
+const hasToken = ({ headers }: Request, token: string): boolean =>
   matchesKey(/^bearer (.+)$/i.exec(headers.get('authorization') ?? '')?.[1] ?? null, token)
 
 /** Listens on the first free port of the list and returns it. */
@@ -114,41 +106,11 @@ async function listen(server: Server, host: string, [port = 0, ...fallbackPorts]
   throw new UsageError(`--port, --host: cannot listen on ${host}:${port}: ${listenError.message}`)
 }
 
-/** Handles a request with the key in its URL: sets the cookie and redirects to the same URL without the key. */
-function withKey(
-  dashboard: DashboardHandler,
-  { key, cookie }: { readonly key: string; readonly cookie: string },
-): DashboardHandler {
+function withKey(dashboard: DashboardHandler, key: string): DashboardHandler {
   return async (request, from) => {
-    const url = new URL(request.url)
-    if (!matchesKey(url.searchParams.get('key'), key)) {
-      const response = await dashboard(request, from)
-      // The default 403 text tells the user to sign in to the application, but there is no application here.
-      const isDenied = response.status === 403 && response.headers.get('content-type')?.startsWith('text/plain')
-      return isDenied ? new Response(MISSING_KEY_MESSAGE, response) : response
-    }
-    url.searchParams.delete('key')
-    // If a proxy has stripped a prefix, only the browser knows the whole path. A bare query string keeps that path.
-    const location = request.headers.has('x-forwarded-prefix')
-      ? `?${url.searchParams}`
-      : url.pathname.replace(/^\/+/, '/') + url.search
-    const headers = {
-      location,
-      'set-cookie': `${cookie}=${key}; HttpOnly; SameSite=Strict; Path=/`,
-      'cache-control': 'no-store',
-      'referrer-policy': 'no-referrer',
-    }
-    return new Response(null, { status: 303, headers })
+    const response = exchangeKey(request, key) ?? (await dashboard(request, from))
+    // The default 403 text tells the user to sign in to the application, but there is no application here.
+    const isDenied = response.status === 403 && response.headers.get('content-type')?.startsWith('text/plain')
+    return isDenied ? new Response(MISSING_KEY_MESSAGE, response) : response
   }
 }
-
-const readCookie = (headers: Headers, name: string): string | null =>
-  (headers.get('cookie') ?? '')
-    .split(/; */)
-    .find((entry) => entry.startsWith(`${name}=`))
-    ?.slice(name.length + 1) ?? null
-
-export const matchesKey = (rawValue: string | null, key: string): boolean =>
-  rawValue !== null &&
-  Buffer.byteLength(rawValue) === key.length &&
-  timingSafeEqual(Buffer.from(rawValue), Buffer.from(key))

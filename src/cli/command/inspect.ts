@@ -1,7 +1,7 @@
 /** `holdfast inspect` shows one job or a queue in Stately's inspector, until it receives a signal. */
-import { randomBytes } from 'node:crypto'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { createKey } from '../../core/http/access-key.ts'
 import { type Holdfast, HoldfastError, type JobId } from '../../index.ts'
 import { type Command, withStore } from '../command.ts'
 import { textFlag, UsageError } from '../input/arguments.ts'
@@ -37,7 +37,7 @@ export const inspectCommand: Command = {
         queue === undefined
           ? { id: await requireJob(store, words[0] ?? '') }
           : { queue: await findQueue(context, store, queue) }
-      const key = randomBytes(24).toString('base64url')
+      const key = createKey()
       const server = createServer(inspectorListener({ store, jobs, inspector, key }))
       const error = await tryListen(server, { host: HOST, port })
       if (error !== null) throw new UsageError(`--port: ${error.message}; choose another port, or omit the flag`)

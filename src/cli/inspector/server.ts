@@ -3,10 +3,10 @@
  * listens on every interface and sends its events to any website that connects.
  */
 import type { RequestListener, ServerResponse } from 'node:http'
+import { matchesKey } from '../../core/http/access-key.ts'
 import type { Holdfast } from '../../index.ts'
 import { type InspectJobsOptions, inspectJobs } from '../../integrations/xstate/jobs/inspect-jobs.ts'
 import { toStatelyMessage } from '../../integrations/xstate/jobs/stately-message.ts'
-import { matchesKey } from '../command/dashboard.ts'
 import { maskStoreUrl, maskUrls } from '../output/text.ts'
 import { pageOf, pagePolicy } from './page.ts'
 

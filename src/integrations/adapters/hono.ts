@@ -23,7 +23,7 @@ export interface HonoContext {
     /** Returns the same body as bytes. */
     arrayBuffer?(): Promise<ArrayBuffer>
   }
-  /** The bindings of the runtime. Under `@hono/node-server`, they provide the client's IP address. */
+  /** The bindings of the runtime. The adapter uses them to detect whether it may compress responses. */
   readonly env: unknown
   /** Reads a context variable, such as the user that authentication middleware has set. */
   get(key: string): AppValue
@@ -42,10 +42,7 @@ export function dashboard<Context extends HonoContext = HonoContext>(
     const { raw, path, routePath } = context.req
     const basePath = beforeWildcard(path, routePath)
     const request = raw.bodyUsed ? await readAgain(context.req) : raw
-    return handlerFor({ incoming: context, basePath })(request, {
-      address: clientAddress(context.env),
-      compress: writesToSocket(context.env),
-    })
+    return handlerFor({ incoming: context, basePath })(request, { compress: writesToSocket(context.env) })
   }
 }
 
@@ -59,12 +56,6 @@ async function readAgain(request: HonoContext['req']): Promise<Request> {
   headers.set(BODY_FORM_HEADER, form)
   // Bytes stay outside the heap until the body reader has checked their size.
   return new Request(url, { method, headers, signal, body: await (request.arrayBuffer?.() ?? request.text()) })
-}
-
-/** Returns the client's IP address, which `@hono/node-server` provides in `env`. */
-function clientAddress(env: unknown): string | undefined {
-  const { incoming } = (env ?? {}) as { incoming?: { socket?: { remoteAddress?: string } } }
-  return incoming?.socket?.remoteAddress
 }
 
 /** True under `@hono/node-server` and `toNodeHandler`. Elsewhere, such as in Next.js, Content-Encoding may be dropped. */

@@ -11,7 +11,7 @@ import { toNodeHandler } from './node-handler.ts'
 export interface MountOptions<Incoming> extends Omit<DashboardOptions, 'authorize'> {
   /**
    * Returns the permissions for a request. It receives both the web `Request` and the framework's request object. If
-   * omitted, only local requests are allowed.
+   * omitted, the dashboard needs a random key, which it prints only on a terminal.
    */
   readonly authorize?: ((request: Request, incoming: Incoming) => DashboardAccess | Promise<DashboardAccess>) | Unset
 }

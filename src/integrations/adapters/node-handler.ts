@@ -10,7 +10,7 @@ const CLOSE_CHECK_MS = 500
 
 export type { WebHandler } from './http-exchange.ts'
 
-/** Returns a `node:http` request listener: `createServer(toNodeHandler(hf.dashboard()))`. */
+/** Returns a `node:http` request listener: `createServer(toNodeHandler(hf.dashboard({ authorize })))`. */
 export function toNodeHandler(
   handler: (...args: Parameters<WebHandler>) => Response | Promise<Response>,
 ): (incoming: IncomingMessage, outgoing: ServerResponse) => void {

@@ -1,4 +1,8 @@
-/** `holdfast/node`: serves the dashboard from `node:http` and compatible servers: `createServer(dashboard(hf))`. */
+/**
+ * `holdfast/node`: serves the dashboard from `node:http` and compatible servers.
+ *
+ * `createServer(dashboard(hf, { authorize }))`
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { connectStyle, type HasDashboard, type MountOptions } from './mount.ts'
 

@@ -19,6 +19,7 @@ import Koa from 'koa'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gate, within } from '../../support/event.ts'
 import { createServer } from '../../support/http-server.mjs'
+import { printedKey } from '../../support/printed-key.ts'
 import { ANNA, mayDo, userOf } from '../../support/servers/login.ts'
 
 const WRITE = { 'content-type': 'application/json', 'x-holdfast': '1' }
@@ -143,6 +144,27 @@ function echo(onExit: () => void): HasDashboard {
       },
   }
 }
+
+it.each(Object.entries(FRAMEWORKS))('%s without authorize exchanges the key for a cookie', async (_name, start) => {
+  const hf = await connect('memory:')
+  const key = printedKey(() => hf.dashboard())
+  const { server, stop } = await start({ dashboard: (options) => hf.dashboard({ ...options, authorize: undefined }) })
+  onTestFinished(async () => {
+    server.closeAllConnections()
+    await (stop?.() ?? server.close())
+    await hf.close()
+  })
+  const base = `http://127.0.0.1:${(server.address() as AddressInfo).port}/admin/jobs`
+  // The application's own login is not enough.
+  const login = ANNA.cookie
+  const get = (path: string, cookie = login) => fetch(base + path, { headers: { cookie }, redirect: 'manual' })
+  expect((await get('/api/jobs')).status).toBe(403)
+  const { headers } = await get(`?key=${key}`)
+  expect(headers.get('location')).toBe('/admin/jobs')
+  const [cookie, ...attributes] = (headers.get('set-cookie') ?? '').split('; ')
+  expect(attributes).toEqual(['HttpOnly', 'SameSite=Strict', 'Path=/admin/jobs'])
+  expect((await get('/api/jobs', `${login}; ${cookie}`)).status).toBe(200)
+})
 
 describe.each(Object.entries(FRAMEWORKS))('%s', (_name, start) => {
   let hf: Holdfast

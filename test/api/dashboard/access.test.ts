@@ -9,7 +9,9 @@ import {
   PermanentError,
 } from 'holdfast'
 import { pino } from 'pino'
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { createRoutes } from '#dist/src/dashboard/server/server.js'
+import { createFixture } from '../../support/dashboard.ts'
 import { silent } from '../../support/silent.ts'
 
 let hf: Holdfast
@@ -17,68 +19,26 @@ beforeEach(async () => {
   hf = await connect('memory:', { logger: silent })
 })
 afterEach(async () => {
-  vi.unstubAllEnvs()
   await hf.close()
 })
 
 interface Sent {
   readonly path?: string
-  readonly host?: string
-  readonly address?: string
   readonly method?: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string
 }
 
 async function statusOf(options: DashboardOptions, sent: Sent = {}): Promise<number> {
-  const { path = '/api/session', host = 'localhost:3000', address, headers, method = 'GET', body } = sent
+  const { path = '/api/session', headers, method = 'GET', body } = sent
+  const host = 'localhost:3000'
   const request = new Request(`http://${host}${path}`, {
     method,
     headers: { host, ...headers },
     ...(body !== undefined && { body }),
   })
-  return (await hf.dashboard(options)(request, { address })).status
+  return (await hf.dashboard(options)(request)).status
 }
-
-describe('without authorize', () => {
-  test.each<[string, Sent, number]>([
-    ['allows localhost', { address: '127.0.0.1' }, 200],
-    ['allows 127.0.0.1', { host: '127.0.0.1:3000', address: '::ffff:127.0.0.1' }, 200],
-    ['allows the IPv6 loopback address', { host: '[::1]:3000', address: '::1' }, 200],
-    ['denies a remote address', { address: '10.0.0.7' }, 403],
-    ['denies another host name that resolves to this machine', { host: 'evil.example', address: '127.0.0.1' }, 403],
-    [
-      'denies a request through a local proxy',
-      { address: '127.0.0.1', headers: { 'x-forwarded-for': '10.0.0.7' } },
-      403,
-    ],
-  ])('%s', async (_what, sent, status) => {
-    for (const path of ['/', '/api/session', '/api/jobs', '/assets/main.js'])
-      expect([path, (await statusOf({}, { ...sent, path })) === 403]).toEqual([path, status === 403])
-  })
-
-  test('allows a request from an unknown address only outside production', async () => {
-    expect(await statusOf({})).toBe(200)
-    vi.stubEnv('NODE_ENV', 'production')
-    expect(await statusOf({})).toBe(403)
-    expect(await statusOf({}, { path: '/health', host: 'example.com' })).toBe(200)
-  })
-
-  test('warns once when it grants access in production', async () => {
-    const codes: string[] = []
-    const logger = pino({ level: 'warn' }, { write: (line: string) => codes.push(JSON.parse(line).code) })
-    const own = await connect('memory:', { logger })
-    const visit = (options: DashboardOptions) =>
-      own.dashboard(options)(new Request('http://localhost/api/session'), { address: '127.0.0.1' })
-    await visit({})
-    vi.stubEnv('NODE_ENV', 'production')
-    await visit({ authorize: () => 'act' })
-    expect(codes).toEqual([])
-    expect([(await visit({})).status, (await visit({})).status]).toEqual([200, 200])
-    expect(codes).toEqual(['DASHBOARD_WITHOUT_AUTHORIZE'])
-    await own.close()
-  })
-})
 
 describe('authorize', () => {
   test('denies browsers with plain text and API clients with JSON', async () => {
@@ -116,6 +76,47 @@ describe('authorize', () => {
     expect(response.status).toBe(500)
     expect(await response.text()).not.toContain('secret')
     expect(await statusOf({ authorize: () => ({ can: ['everything'] }) as never })).toBe(500)
+  })
+
+  test.each<[string, unknown]>([
+    ['a 401 response', new Response(null, { status: 401 })],
+    ['an error', new Error('private')],
+    ['no rows', []],
+    ['rows', [{ name: 'private' }]],
+    ['an empty object', {}],
+    ['an anonymous visitor', { name: undefined }],
+    ['a refusal', { ok: false }],
+    ['a user record', { id: 7, name: 'private' }],
+    ['a misspelt limit', { can: 'all', queue: 'private' }],
+    ['a map', new Map([['name', 'private']])],
+    ['a date', new Date()],
+    ['true', true],
+    ['a role', 'private'],
+  ])('denies access if it returns %s, and logs the cause without the values', async (_what, result) => {
+    const lines: string[] = []
+    const logger = pino({ level: 'warn' }, { write: (line: string) => lines.push(line) })
+    const own = await connect('memory:', { logger })
+    const response = await own.dashboard({ authorize: () => result as never })(new Request('http://localhost/api/jobs'))
+    await own.close()
+    expect(response.status).toBe(500)
+    expect(lines.map((line) => JSON.parse(line).err)).toMatchObject([{ message: expect.stringMatching(/^authorize/) }])
+    expect(JSON.parse(lines[0] ?? '').err.message).not.toContain('private')
+  })
+
+  test('lets a user with only the enqueue permission use no other route', async () => {
+    const { id } = await hf.enqueue('greet', null)
+    const options: DashboardOptions = { authorize: () => ({ can: ['enqueue'], inputs: true }) }
+    const headers = { 'content-type': 'application/json', 'x-holdfast': '1', authorization: 'Bearer k' }
+    const routes = Object.keys(createRoutes(createFixture().source)).filter((route) => route !== 'POST jobs')
+    for (const route of routes) {
+      const [method = '', pattern = ''] = route.split(' ')
+      const path = `/api/${pattern.replace(':queue/:id', id)}`
+      const status = await statusOf(options, { path, method, headers, ...(method !== 'GET' && { body: '{}' }) })
+      expect([route, status]).toEqual([route, 403])
+    }
+    expect(await statusOf(options, { path: '/' })).toBe(403)
+    expect(await statusOf(options, { path: '/api/jobs', method: 'POST', headers, body: '{"type":"a"}' })).toBe(201)
+    expect(await statusOf({ authorize: () => ({ can: ['enqueue', 'cancel'] }) }, { path: `/api/jobs/${id}` })).toBe(200)
   })
 
   test.each<[DashboardOptions, boolean]>([
@@ -196,7 +197,7 @@ test('redacted values appear in no response', async () => {
   await result().catch(() => undefined)
   await worker.stop()
   const hide = (value: unknown): unknown => JSON.parse(JSON.stringify(value).replaceAll(secret, '***'))
-  const handler = hf.dashboard({ redact: hide })
+  const handler = hf.dashboard({ authorize: () => 'act', redact: hide })
   const paths = [
     ...['session', 'overview', 'queues', 'queues/money', 'workers', 'schedules', 'topics', 'streams', 'jobs', 'causes'],
     ...['', '/values', '/logs'].map((part) => `jobs/${id}${part}`),

@@ -54,7 +54,7 @@ describe('findings()', () => {
     const gate = new AbortController()
     link.mockImplementation((type) => type === 'entity.kinds' && once(gate.signal, 'abort').then(refuse))
     const findings = hf.findings()
-    const response = await hf.dashboard({ authorize: () => ({}) })(new Request('http://localhost/api/overview'))
+    const response = await hf.dashboard({ authorize: () => 'read' })(new Request('http://localhost/api/overview'))
     expect(await response.json()).toMatchObject({ pendingChecks: ['machines'] })
     gate.abort()
     expect(await findings).toMatchObject([{ kind: 'paused' }, { kind: 'store_unchecked' }])

@@ -24,7 +24,7 @@ export async function stage(shared: ConnectOptions = {}) {
   }
   const { hf, link } = await connect()
   const request = (path: string, options: DashboardOptions = {}) =>
-    hf.dashboard({ authorize: () => ({}), ...options })(new Request(`http://localhost/api/${path}`))
+    hf.dashboard({ authorize: () => 'read', ...options })(new Request(`http://localhost/api/${path}`))
   // The dashboard loads its routes with the first request, which takes real time.
   await request('unknown')
   const get = async (path: string, options?: DashboardOptions) => (await request(path, options)).json()

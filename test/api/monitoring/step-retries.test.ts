@@ -80,7 +80,7 @@ it('finds one failing job and its error between older and newer sleeping jobs', 
   const findings = await hf.findings()
   expect(findings).toMatchObject([{ kind: 'jobs_retrying', jobId: id }])
   expect((await hf.explain(id))?.warnings).toMatchObject([{ text: findings[0].text }])
-  const overview = await hf.dashboard({ authorize: () => ({}) })(new Request('http://localhost/api/overview'))
+  const overview = await hf.dashboard({ authorize: () => 'read' })(new Request('http://localhost/api/overview'))
   expect((await overview.json()).retried).toMatchObject([{ text: 'the bank is away', sample: id }])
 })
 

@@ -78,7 +78,7 @@ it('reports a first attempt after an hour, or soon after its regular progress ha
   await work([handle(task, reportThenHang), handle(urgent, forever)])
   await expectStuck(8, 'jobs_hanging', id)
   expect(await findingsAfter(53)).toMatchObject([{ text: expect.stringContaining('also affects') }])
-  const page = await hf.dashboard({ authorize: () => ({}) })(new Request('http://localhost/api/workers'))
+  const page = await hf.dashboard({ authorize: () => 'read' })(new Request('http://localhost/api/workers'))
   expect(JSON.stringify([await page.json(), await hf.workers()])).not.toContain('suspects')
 })
 

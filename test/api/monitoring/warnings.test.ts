@@ -31,7 +31,9 @@ test.each(['the client', 'the HTTP API'])('%s warns when it resumes a job after 
   const replay = (resume: boolean) => {
     if (caller === 'the client') return hf.replay(id, { resume })
     const body = JSON.stringify({ requestId: `${resume}`, resume })
-    return hf.dashboard()(new Request(`http://localhost/api/jobs/${id}/replay`, { method: 'POST', headers, body }))
+    return hf.dashboard({ authorize: () => 'act' })(
+      new Request(`http://localhost/api/jobs/${id}/replay`, { method: 'POST', headers, body }),
+    )
   }
   await replay(false)
   expect(logged('RESUMED_AFTER_HOOK')).toEqual([])

@@ -36,7 +36,7 @@ export function overviewSourcesSuite({ harness }: SuiteContext): void {
     const retried = async (options: DashboardOptions = {}) =>
       (
         await (
-          await hf.dashboard({ authorize: () => ({}), ...options })(new Request('http://localhost/api/overview'))
+          await hf.dashboard({ authorize: () => 'read', ...options })(new Request('http://localhost/api/overview'))
         ).json()
       ).retried
     await retryUntil(async () => (await retried())?.[0].text ?? undefined, 'the search')

@@ -245,7 +245,7 @@ export function topicReplaySuite({ harness }: SuiteContext): void {
       // This route and a bulk replay both call `replayOnce`.
       const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: 'http://localhost' }
       const request = { method: 'POST', headers, body: '{"requestId":"1"}' }
-      await hf.dashboard()(new Request(`http://localhost/api/jobs/${parent}/replay`, request))
+      await hf.dashboard({ authorize: () => 'act' })(new Request(`http://localhost/api/jobs/${parent}/replay`, request))
       expect(withCode('REPLAY_BLOCKED')).toMatchObject([{ job_id: parent, holder_id: holder, waiting_job_id: waiter }])
     })
 

@@ -16,4 +16,6 @@ backend.call = async (type, request) => {
   return reply
 }
 const hf = connectWith({ clock: systemClock, timers: systemTimers, random: systemRandom, backend })
-const server = createServer(dashboard(hf)).listen(0, '127.0.0.1', () => say('port', server.address().port))
+const server = createServer(dashboard(hf, { authorize: () => 'act' })).listen(0, '127.0.0.1', () =>
+  say('port', server.address().port),
+)

@@ -26,7 +26,9 @@ async function openDenial(note: string, options?: DashboardOptions) {
   await expectEventually(waiting).toMatchObject([{ label: 'Approval request for refund' }])
   const page = await browser.newPage()
   onTestFinished(() => page.close())
-  await page.goto(`${await serve(app.hf.dashboard(options))}/jobs/${(await waiting())[0]?.id}`)
+  await page.goto(
+    `${await serve(app.hf.dashboard({ authorize: () => 'act', ...options }))}/jobs/${(await waiting())[0]?.id}`,
+  )
   await page.getByText(/approval request of the chat 'one'.*in this job's input/).waitFor()
   expect(await page.content()).not.toContain('secret')
   await page.getByRole('button', { name: 'Deny…' }).click()

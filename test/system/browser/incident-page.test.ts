@@ -56,7 +56,7 @@ afterAll(async () => {
 })
 
 beforeEach(async () => {
-  base = await serve(hf.dashboard())
+  base = await serve(hf.dashboard({ authorize: () => 'act' }))
   page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true })
 })
 

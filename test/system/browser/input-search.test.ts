@@ -14,7 +14,7 @@ test('a search can be stopped and continued, and cancels only the jobs that it f
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click()
 
   await page.route(/cursor=/, () => {})
-  await page.goto(`${await serve(hf.dashboard())}/jobs?state=queued&input=zoë`)
+  await page.goto(`${await serve(hf.dashboard({ authorize: () => 'act' }))}/jobs?state=queued&input=zoë`)
   await click('Stop')
   await page.unroute(/cursor=/)
   await click('Search older jobs')

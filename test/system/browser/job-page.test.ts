@@ -53,7 +53,7 @@ beforeAll(async () => {
   )
   oddId = strange.id
   await Promise.allSettled([strange, ...(await Promise.all(sent))].map((job) => job.result()))
-  server = createServer(toNodeHandler(hf.dashboard()))
+  server = createServer(toNodeHandler(hf.dashboard({ authorize: () => 'act' })))
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 })
@@ -335,7 +335,7 @@ async function openOwnStore() {
   context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
   page = await context.newPage()
   page.on('pageerror', (error) => alarms.push(error.message))
-  return { own, url: await serve(own.dashboard()) }
+  return { own, url: await serve(own.dashboard({ authorize: () => 'act' })) }
 }
 
 test('draws the sub-jobs of a job, and reaches a folded dead letter with the keyboard', async () => {

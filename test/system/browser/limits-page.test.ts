@@ -11,7 +11,7 @@ test('pauses a key, shows its waiter, and resumes it from the finding', async ()
   onTestFinished(() => hf.close())
   const [api, call, acme] = [defineLimit('api', [{ limit: 10, per: '1h' }]), defineJob('call'), { key: 'acme' }]
   await hf.take(api, acme)
-  const url = await serve(hf.dashboard())
+  const url = await serve(hf.dashboard({ authorize: () => 'act' }))
   const browser = await launchChromium()
   onTestFinished(() => browser.close())
   const page = await browser.newPage()

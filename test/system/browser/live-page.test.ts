@@ -37,7 +37,7 @@ let page: Page
 beforeAll(async () => {
   browser = await launchChromium()
   hf = await connect('memory:', { logger: silent, topics: { orders: { partitions: 1 } } })
-  server = createServer(toNodeHandler(hf.dashboard()))
+  server = createServer(toNodeHandler(hf.dashboard({ authorize: () => 'act' })))
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 })

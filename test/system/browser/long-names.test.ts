@@ -11,7 +11,7 @@ test('long names of job types, queues and releases do not widen the page', async
   onTestFinished(() => hf.close())
   await hf.worker({ id: 'worker-a', handlers: [handle(defineJob(type, { queue }), () => {})] })
   await hf.pause(queue, { reason: type })
-  const url = await serve(hf.dashboard())
+  const url = await serve(hf.dashboard({ authorize: () => 'act' }))
   const browser = await launchChromium()
   onTestFinished(() => browser.close())
   const page = await browser.newPage({ viewport: { width: 390, height: 844 } })

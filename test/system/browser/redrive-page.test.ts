@@ -26,7 +26,7 @@ afterEach(async () => {
 })
 
 async function open(path: string, options?: DashboardOptions): Promise<void> {
-  await page.goto(`${await serve(hf.dashboard(options))}${path}`)
+  await page.goto(`${await serve(hf.dashboard({ authorize: () => 'act', ...options }))}${path}`)
   await page.locator('main h1').waitFor()
 }
 

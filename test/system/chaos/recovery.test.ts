@@ -116,7 +116,7 @@ it.each(storesToRun({ memory, ...CHAOS_STORES, cluster: clusterStore }))(
 
 it('the same recovery works from the dashboard', () =>
   drill(CHAOS_STORES.sqlite as typeof memory, async (hf, hooked) => {
-    const base = await serve(hf.dashboard())
+    const base = await serve(hf.dashboard({ authorize: () => 'act' }))
     const browser = await launchChromium()
     onTestFinished(() => browser.close())
     const page = await browser.newPage()

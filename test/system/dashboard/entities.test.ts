@@ -53,7 +53,9 @@ function apiWith(options?: DashboardOptions, client = hf) {
   return async (path: string, fields?: object) => {
     const body = JSON.stringify({ ...(path !== 'jobs' && { requestId: `${++requests}` }), ...fields })
     const init = fields && { method: 'POST', headers: WRITE, body }
-    const response = await client.dashboard(options)(new Request(`http://localhost/api/${path}`, init))
+    const response = await client.dashboard({ authorize: () => 'act', ...options })(
+      new Request(`http://localhost/api/${path}`, init),
+    )
     return { status: response.status, ...JSON.parse(await response.text()) }
   }
 }
@@ -190,7 +192,7 @@ test('finds, shows, messages and deletes entities with hostile keys on accessibl
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).click()
   const table = (name: string) => page.getByRole('table', { name })
 
-  await page.goto(`${await serve(hf.dashboard())}/entities`)
+  await page.goto(`${await serve(hf.dashboard({ authorize: () => 'act' }))}/entities`)
   await table('Entities').waitFor()
   await expectAccessible(page)
   await follow('cart')

@@ -43,7 +43,11 @@ function apiOf(hf: Holdfast, options?: DashboardOptions) {
   const headers = { 'content-type': 'application/json', 'x-holdfast': '1', 'sec-fetch-site': 'same-origin' }
   return async (path: string, fields?: object) => {
     const init = fields && { method: 'POST', headers, body: JSON.stringify({ requestId: `${++requests}`, ...fields }) }
-    return (await hf.dashboard(options)(new Request(`http://localhost/api/entities/shop/${path}`, init))).json()
+    return (
+      await hf.dashboard({ authorize: () => 'act', ...options })(
+        new Request(`http://localhost/api/entities/shop/${path}`, init),
+      )
+    ).json()
   }
 }
 
@@ -97,7 +101,7 @@ test('leads from the overview to the failed instances, and resumes them', async 
   for (const key of ['a', 'b']) await durableActor(hf, failing, key).start(undefined)
   await run()
   expect((await apiOf(hf, { authorize: () => 'read' })('order/resume-all', {})).error.code).toBe('FORBIDDEN')
-  const [browser, url] = await Promise.all([launchChromium(), serve(hf.dashboard())])
+  const [browser, url] = await Promise.all([launchChromium(), serve(hf.dashboard({ authorize: () => 'act' }))])
   onTestFinished(() => browser.close())
   const page = await browser.newPage({ reducedMotion: 'reduce' })
   await page.goto(`${url}/`)
@@ -210,7 +214,7 @@ test('goes from a state to an instance, sends an event and follows the chart on 
   await work(hf, orderHandler, handleMachine(tangle))
   for (let index = 10; index <= 30; index += 1) await start(hf, order, `order-${index}`)
   await start(hf, tangle, 'a')
-  const [browser, url] = await Promise.all([launchChromium(), serve(hf.dashboard())])
+  const [browser, url] = await Promise.all([launchChromium(), serve(hf.dashboard({ authorize: () => 'act' }))])
   onTestFinished(() => browser.close())
   // A running invocation would delay the worker's shutdown.
   onTestFinished(async () => (await durableActor(hf, order, 'order-30').delete()).result())

@@ -31,7 +31,7 @@ describe('the page', () => {
       const definitions = [/icon-[0-9A-Z]{8}[.]svg.{0,40}gzip/s, /class DashboardServer|DashboardServer ?= ?class/]
       const count = () => definitions.filter((each) => sources().some((source) => each.test(source))).length
       const hf = await connect('memory:')
-      const dashboard = hf.dashboard()
+      const dashboard = hf.dashboard({ authorize: () => 'act' })
       await hf.enqueue('greet', 1)
       const before = count()
       await dashboard(new Request('http://localhost/'))
@@ -41,7 +41,7 @@ describe('the page', () => {
   })
 
   test('is the same document on every path except for its preload link, and references the built assets', async () => {
-    const handler = hf.dashboard({ basePath: '/admin/jobs' })
+    const handler = hf.dashboard({ authorize: () => 'act', basePath: '/admin/jobs' })
     const page = await (await handler(at('/admin/jobs/queues/mail'))).text()
     expect(page).toContain('<base href="/admin/jobs/">')
     const timeless = (text: string): string => text.replace(/\d{13}/, '')
@@ -93,15 +93,16 @@ describe('behind a proxy that strips a prefix', () => {
     expect(await baseOf({ basePath: '/jobs' }, '/jobs', prefix)).toBe('/jobs/'),
   )
 
-  test('requires authorize, and a publicPath that is a path', async () => {
-    expect((await hf.dashboard()(at('/', { 'x-forwarded-prefix': '/billing' }))).status).toBe(403)
+  test('requires a publicPath that is a path', () => {
     expect(() => hf.dashboard({ publicPath: 'https://ops.example.com/jobs' })).toThrow(/publicPath/)
   })
 })
 
 test('the bare handler does not compress, because a framework may drop Content-Encoding', async () => {
-  const script = /src="([^"]+)"/.exec(await (await hf.dashboard()(at('/'))).text())?.[1]
-  const file = await hf.dashboard()(at(`/${script}`, { 'accept-encoding': 'gzip' }), { params: {} })
+  const script = /src="([^"]+)"/.exec(await (await hf.dashboard({ authorize: () => 'act' })(at('/'))).text())?.[1]
+  const file = await hf.dashboard({ authorize: () => 'act' })(at(`/${script}`, { 'accept-encoding': 'gzip' }), {
+    params: {},
+  })
   expect(file.headers.get('content-encoding')).toBeNull()
   expect(await file.text()).toContain('Holdfast')
 })
@@ -113,7 +114,9 @@ describe('the data API', () => {
     const headers = { 'content-type': 'application/json', 'x-holdfast': '1', origin: 'http://localhost' }
     const replay = (input: string): Promise<Response> => {
       const body = `{"requestId":"${input.length}","input":${input}}`
-      return hf.dashboard()(new Request(`http://localhost/api/jobs/${id}/replay`, { method: 'POST', headers, body }))
+      return hf.dashboard({ authorize: () => 'act' })(
+        new Request(`http://localhost/api/jobs/${id}/replay`, { method: 'POST', headers, body }),
+      )
     }
     const deep = await replay(`${'['.repeat(100_000)}${']'.repeat(100_000)}`)
     const error = { code: 'INVALID_ARGUMENT', message: expect.stringContaining('256 levels') }
@@ -138,13 +141,13 @@ describe('the data API', () => {
   test('finds a job even if a proxy has decoded the slash in its ID', async () => {
     const { id } = await hf.enqueue('send', {}, { queue: 'mail' })
     for (const path of [`jobs/${id}`, `operations/${id}`, `operations/${encodeURIComponent(id)}`]) {
-      const text = await (await hf.dashboard()(at(`/api/${path}`))).text()
+      const text = await (await hf.dashboard({ authorize: () => 'act' })(at(`/api/${path}`))).text()
       expect([path, text]).toEqual([path, expect.stringContaining(path.startsWith('jobs') ? id : 'JOB_NOT_FOUND')])
     }
   })
 
   test('responds with 404 for an unknown route', async () => {
-    const response = await hf.dashboard()(at('/api/nothing'))
+    const response = await hf.dashboard({ authorize: () => 'act' })(at('/api/nothing'))
     expect(response.status).toBe(404)
     expect(await response.json()).toMatchObject({ error: { code: 'INVALID_ARGUMENT', retryable: false } })
   })
@@ -154,7 +157,7 @@ describe('over node:http', () => {
   let server: Server
   let base: string
   beforeEach(async () => {
-    server = createServer(toNodeHandler(hf.dashboard()))
+    server = createServer(toNodeHandler(hf.dashboard({ authorize: () => 'act' })))
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     base = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   })

@@ -22,7 +22,7 @@ async function killServer(): Promise<void> {
 
 async function restartServer(settings: Record<string, string> = {}): Promise<void> {
   await killServer()
-  const env = { PORT, LATENCY_MS: '1', PAY_WITHIN_MS: HOUR_MS, ...settings }
+  const env = { PORT, ADMIN_PASSWORD: 'test', LATENCY_MS: '1', PAY_WITHIN_MS: HOUR_MS, ...settings }
   server = startNode(['examples/order-machine/server.mjs'], { cwd, env })
   await server.said(base)
 }
@@ -39,7 +39,7 @@ async function placeOrder(): Promise<void> {
 beforeAll(async () => {
   installExamples(cwd)
   browser = await launchChromium()
-  page = await browser.newPage()
+  page = await browser.newPage({ httpCredentials: { username: 'admin', password: 'test' } })
   watchRequests(page.context(), base, (problem) => problems.push(problem))
   page.on('pageerror', ({ message }) => problems.push(message))
 })

@@ -48,11 +48,10 @@ test('a worker runs a job that curl enqueued, and the action is audited', async 
 })
 
 test.each<[string, DashboardOptions]>([
-  ['a local request without authorize', {}],
   ["'read'", { authorize: () => 'read' }],
   ["'act'", { authorize: () => 'act' }],
   ["can: 'all'", { authorize: () => ({ can: 'all' }) }],
-  ['the jobs option alone', { jobs: ['greet'] }],
+  ['the jobs option', { authorize: () => 'act', jobs: ['greet'] }],
 ])('%s does not grant the permission', async (_name, options) => {
   const { hf, post } = await setUp(options)
   expect(await post({ type: 'greet' })).toMatchObject({ status: 403, error: { details: { ability: 'enqueue' } } })

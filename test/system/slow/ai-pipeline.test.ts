@@ -54,7 +54,7 @@ let server: CliProcess
 let base: string
 
 async function startServer(): Promise<void> {
-  const env = { PORT: new URL(base).port, TOKEN_MS: '0', TOKEN_BUDGET: '100', LEASE: '2s' }
+  const env = { PORT: new URL(base).port, TOKEN_MS: '0', TOKEN_BUDGET: '100', LEASE: '2s', ADMIN_PASSWORD: 'test' }
   server = startNode(['examples/ai-pipeline/server.mjs'], { cwd: project, env })
   await server.said('The worker is ready')
 }
@@ -107,7 +107,7 @@ beforeAll(async () => {
   writeFileSync(join(example, 'mocks.mjs'), PAUSABLE_MOCKS)
   base = `http://127.0.0.1:${await freePort()}`
   ;[browser] = await Promise.all([launchChromium(), startServer()])
-  const context = await browser.newContext()
+  const context = await browser.newContext({ httpCredentials: { username: 'admin', password: 'test' } })
   watchRequests(context, base, (problem) => problems.push(problem))
   page = await context.newPage()
   page.on('pageerror', (error) => problems.push(error.message))

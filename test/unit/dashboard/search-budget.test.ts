@@ -44,7 +44,9 @@ async function openStore({ readMs = 15, latencyMs = 0, jobs = JOBS } = {}) {
 }
 
 const get = async (hf: Holdfast, query: string): Promise<Jobs> =>
-  (await hf.dashboard()(new Request(`http://localhost/api/jobs?${query}`))).json() as Promise<Jobs>
+  (
+    await hf.dashboard({ authorize: () => 'act' })(new Request(`http://localhost/api/jobs?${query}`))
+  ).json() as Promise<Jobs>
 
 /** Follows the cursor to the end, as a browser tab does. */
 async function search(hf: Holdfast, query = 'input=ada'): Promise<readonly Jobs[]> {

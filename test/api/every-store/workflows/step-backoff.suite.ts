@@ -36,7 +36,7 @@ async function stage(hf: Holdfast, plan: Plan, length = 1) {
 }
 
 const api = async (hf: Holdfast, path: string, options: DashboardOptions = {}) =>
-  (await hf.dashboard({ authorize: () => ({}), ...options })(new Request(`http://localhost/api/${path}`))).json()
+  (await hf.dashboard({ authorize: () => 'read', ...options })(new Request(`http://localhost/api/${path}`))).json()
 
 export function stepBackoffSuite({ harness }: SuiteContext): void {
   it('shows the error, the tries and the next try', async () => {
