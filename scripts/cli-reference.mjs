@@ -43,7 +43,7 @@ const SECTIONS = {
     ],
     replay: [
       '`{id, replayOf}`',
-      'A [replay](../guides/replay.md) is a new job. On a terminal, `--resume` without `--reuse-keys` or `--new-keys` warns and waits 8 s.',
+      'A [replay](../guides/replay.md) is a new job. A failed job that has finished steps needs `--resume`, `--restart` or `--from-step`.',
     ],
     retry: [
       `\`{id, ready}\`, and \`ended\` with the name of the sleep, wait or backoff that it ended. \`--all\` prints ${BULK_RESULT}`,

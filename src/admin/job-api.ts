@@ -224,6 +224,7 @@ export interface JobActionRequest {
   readonly runAt?: number
   readonly fromStep?: string
   readonly resume?: boolean
+  readonly afterHook?: AfterHook
   readonly reuseKeys?: boolean
   readonly once?: boolean
   /** For `signal`: the signal name. */
@@ -285,7 +286,7 @@ export interface OperationRequest {
   readonly overMs: number
   /** Also replays the jobs that were cancelled because these dead letters failed. */
   readonly children?: boolean
-  /** Reuses the results of finished steps. Default false. */
+  /** Reuses the results of finished steps. Without it, a failed job that has such steps counts as failed. */
   readonly resume?: boolean
   readonly afterHook?: AfterHook
   /** Default true with `resume`. */

@@ -10,7 +10,7 @@ import type { Failure } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import type { Stopwatch } from '../../core/time/stopwatch.ts'
 import type { Resources } from '../../definitions/resources.ts'
-import type { AttemptEnvironment, Suspension } from './attempt.ts'
+import type { AttemptEnvironment, Refusal, Suspension } from './attempt.ts'
 import type { AttemptUpdates, UploadListener } from './attempt-updates.ts'
 import type { Activity } from './progress-watch.ts'
 
@@ -61,7 +61,7 @@ export interface AttemptOwner {
   /** Returns the attempt's temporary folder. Must not be called once the attempt is over. */
   tempDir(): Promise<string>
   /** Aborts the attempt. With `suspension`, the attempt ends immediately, without waiting for the handler. */
-  abort(reason: HoldfastError, suspension?: Suspension): void
+  abort(reason: HoldfastError, suspension?: Suspension | Refusal): void
   /**
    * Called after a failure. Aborts the attempt if the signal of a shutdown has ended one of its programs, so that the
    * failure is not stored. Resolves once that is known, and returns null if no program got a signal.

@@ -64,7 +64,7 @@ export const jobsCommand: Command = {
 
 export const dlqCommand: Command = {
   name: 'dlq',
-  usage: `dlq ${FILTER_USAGE} [--open] [--replayed] [--replay [--resume] [--after-hook WHAT] [--new-keys] [--dry-run] [--over 10m] [--children]]`,
+  usage: `dlq ${FILTER_USAGE} [--open] [--replayed] [--replay [--resume | --restart] [--after-hook WHAT] [--new-keys] [--dry-run] [--over 10m] [--children]]`,
   summary: 'list dead letters, open ones first',
   options: {
     ...CONDITION_FLAGS,
@@ -74,7 +74,7 @@ export const dlqCommand: Command = {
     replayed: { type: 'boolean', meaning: 'list only the dead letters that were replayed' },
     replay: {
       type: 'boolean',
-      meaning: 'replay the matching open dead letters, by default with all their steps; see also redrive',
+      meaning: 'replay the matching open dead letters; see also redrive',
     },
     ...REPLAY_FLAGS,
   },

@@ -9,6 +9,7 @@ import { lineLogger } from '../output/output.ts'
 import { withDeferredSignal } from '../signals.ts'
 import { progressOn, showResult } from './bulk-change.ts'
 import { parseFilter, SELECTION_FLAGS } from './jobs.ts'
+import { AFTER_HOOK_MEANING } from './replay-flags.ts'
 
 const { state: _state, 'waiting-for': _waitingFor, ...FILTER_FLAGS } = SELECTION_FLAGS
 
@@ -26,7 +27,7 @@ export const redriveCommand: Command = {
     ...FILTER_FLAGS,
     'after-hook': {
       type: 'string',
-      meaning: 'for jobs that triggered a failure hook: restart if it undoes their steps, or else resume',
+      meaning: AFTER_HOOK_MEANING,
     },
     over: { type: 'string', meaning: 'spread the start times over this duration' },
     'dry-run': { type: 'boolean', meaning: 'only count the jobs' },

@@ -12,6 +12,10 @@ export type { BatchObserver, StateCounts }
 export const countedBulkCalls = (hf: Holdfast, onCounted: (counts: StateCounts) => Promise<void>): BulkClient =>
   bulkCalls(hf, clientInternals(hf).engine, onCounted)
 
+/** Like `replayMany`, but with the default of `replay`: without `resume`, a job with finished steps counts as failed. */
+export const plainReplayMany = (hf: Holdfast): BulkClient['replayMany'] =>
+  bulkCalls(hf, clientInternals(hf).engine, undefined, {}).replayMany
+
 export const observedEnqueueMany = (
   hf: Holdfast,
   requests: readonly EnqueueRequest[],

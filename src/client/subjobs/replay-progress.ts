@@ -1,7 +1,7 @@
 /** Reads what the unfinished sub-jobs of a call had done, so that a replay of their caller does not repeat it. */
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import { sizeOf } from '../../backends/codec.ts'
-import { isOwnReplay } from '../../backends/protocol/index.ts'
+import { isOwnReplay, type StoredJob } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { delay, type Timers } from '../../core/clock.ts'
 import { HoldfastError } from '../../core/errors.ts'
@@ -17,16 +17,16 @@ import {
 } from '../../rules/steps/sub-job-progress.ts'
 import { type InheritedResult, idsInInputOrder, type StoredCall, subJobIds } from '../../rules/steps/sub-jobs.ts'
 import { eachJob } from '../dependencies/relatives.ts'
-import { type AfterHookContext, applyAfterHook } from '../steps/after-hook.ts'
 import { mayHaveUsedKeys } from '../steps/reused-keys.ts'
 import { type ResultsContext, readCompleted } from './group-results.ts'
 import type { States } from './group-scan.ts'
 
-export interface ResumeContext extends ResultsContext, Pick<AfterHookContext, 'afterHook' | 'isRedrive'> {
+export interface ResumeContext extends ResultsContext {
   readonly timers: Timers
   readonly warn: Warn
-  readonly reuseKeys?: boolean
 }
+
+type ReaderContext = ResumeContext & { readonly reuseKeys: boolean }
 
 /** An `invoke` call without a result. `isEnqueued` is true if a checkpoint confirms that all sub-jobs were stored. */
 export interface OpenCall extends StoredCall {
@@ -45,12 +45,12 @@ const BATCH_SIZE = 20
 
 /** Reads the calls of one caller. */
 export class ProgressReader {
-  readonly #context: ResumeContext
-  readonly #inherit: (subJob: JobId) => Promise<InheritedSteps>
+  readonly #context: ReaderContext
+  readonly #inherit: (subJob: StoredJob) => Promise<InheritedSteps>
   #bytes = 0
 
   /** `inherit` returns what a replay of a sub-job with `resume` would inherit. */
-  constructor(context: ResumeContext, inherit: (subJob: JobId) => Promise<InheritedSteps>) {
+  constructor(context: ReaderContext, inherit: (subJob: StoredJob) => Promise<InheritedSteps>) {
     this.#context = context
     this.#inherit = inherit
   }
@@ -78,7 +78,7 @@ export class ProgressReader {
     for await (const job of eachJob(reuseKeys ? stored : stored.filter(isContinued), backend)) {
       // A sub-job that was cancelled during its first step has no checkpoint.
       if (!isContinued(job.id) && !mayHaveUsedKeys(job)) continue
-      const inherited = await applyAfterHook(job, await this.#inherit(job.id), this.#context)
+      const inherited = await this.#inherit(job)
       unfinished.push(...this.#count(call, saveSubJob(indexes.get(job.id) ?? 0, job.id, inherited)))
     }
     return { completed, unfinished }

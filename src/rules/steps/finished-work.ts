@@ -1,6 +1,6 @@
 /** Tells the checkpoints of finished work from those of waits and bookkeeping. */
 import { isReceipts, type StepHead } from './checkpoint.ts'
-import { isActionsMarker } from './markers.ts'
+import { isActionsMarker, isCallbackName, isPatchMarker } from './markers.ts'
 import { isWait } from './waterfall.ts'
 
 /** True for the result of a step or of a call of sub-jobs, which may have had side effects. */
@@ -9,3 +9,7 @@ export const isFinishedWork = (head: StepHead): boolean =>
   !isReceipts(head) &&
   (head.kind === 'invoke' || !isWait(head.kind)) &&
   !isActionsMarker(head.name)
+
+/** Like `isFinishedWork`, but false for the markers of `ctx.patched` and `ctx.callback`, which run no code of the user. */
+export const isFinishedStep = (head: StepHead): boolean =>
+  isFinishedWork(head) && !isPatchMarker(head.name) && !isCallbackName(head.name)

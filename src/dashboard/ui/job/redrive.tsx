@@ -41,8 +41,8 @@ const Description = () => (
       <p class="muted">Jobs that the failure has cancelled run too. A sub-job is redriven through its caller.</p>
     ) : (
       <p>
-        Jobs that the failure has cancelled are not included, because you do not have access to all queues. A later
-        redrive will not add them. If there are any, ask a user with that access to redrive instead.
+        Jobs that the failure has cancelled are not included, because you do not have access to all queues. If there are
+        any, ask a user with that access to redrive instead.
       </p>
     )}
   </>
@@ -74,6 +74,7 @@ export async function redriveJob(detail: Job): Promise<void> {
   const mayHaveHook =
     hasTriggeredHook ||
     explanation.steps?.afterFailure !== undefined ||
+    explanation.steps?.passedFailures !== undefined ||
     children.count > 0 ||
     (hasRelatives && explanation.steps !== undefined)
   const selection = { filter: {}, ids: [job.id], total: null, asOf: nowMs }

@@ -3,7 +3,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { readStates, readSteps } from '../../actors/kernel/store-reads.ts'
 import type { JobId } from '../../core/job.ts'
 import { headOf } from '../../rules/steps/checkpoint.ts'
-import { isFinishedWork } from '../../rules/steps/finished-work.ts'
+import { isFinishedStep } from '../../rules/steps/finished-work.ts'
 import { decodeProgress, type InheritedSteps } from '../../rules/steps/sub-job-progress.ts'
 import { storedCalls, subJobIds } from '../../rules/steps/sub-jobs.ts'
 
@@ -22,7 +22,7 @@ export async function countRepeatedSteps(
     return count
   }
   const checkpoints = await readSteps(id, backend)
-  const finished = checkpoints.map(headOf).filter(isFinishedWork)
+  const finished = checkpoints.map(headOf).filter(isFinishedStep)
   for (const { subJobs } of finished) count += subJobs?.count ?? 1
   for (const { name, group, inherited } of storedCalls(id, checkpoints)) {
     if (finished.some((head) => head.name === name)) continue
