@@ -45,6 +45,7 @@ import {
   withMostSlotTime,
 } from './series-totals.ts'
 import { hasFailingSteps, unrecoveredTries } from './step-retries.ts'
+import { withWaitingTakes } from './waiting-takes.ts'
 import { problemFindings } from './worker-problems.ts'
 
 /** `isMore` means that the store stopped counting. */
@@ -141,6 +142,7 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
     .filter((each) => !isCovered(each) && !hasBetterFinding(each))
     .sort((a, b) => bySeverity(a, b) || b.weight - a.weight || (a.subject < b.subject ? -1 : 1))
     .map(({ weight: _weight, ...finding }) => ({ ...finding, advice: finding.advice ?? ADVICE[finding.kind] }))
+    .map((finding) => withWaitingTakes(finding, inputs.workers))
 }
 
 const jobCount = ({ count, isMore }: Count): string =>

@@ -22,6 +22,7 @@ import {
   type BatchJob,
   defineEntity,
   defineJob,
+  defineLimit,
   type EntityContext,
   type Holdfast,
   handle,
@@ -46,6 +47,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { createMachine, fromPromise } from 'xstate'
 import { temporaryFolder } from '../../support/cli.ts'
 import { codeOf, eventually, gate, rejection, within } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 
 const folder = temporaryFolder()
 const double = defineJob<number, number>('double', { retry: retry.none() })
@@ -364,6 +366,22 @@ describe('durable providers', () => {
     const job = await hf.enqueue(identify, null)
     expect((await rejection(job.result())).message).toContain('Read the tenant from request.metadata')
   })
+})
+
+it('frees the slot of a request-scoped handler that starts with a take', async () => {
+  const limit = defineLimit('api', [{ limit: 1, per: '1h' }])
+  class Jobs {
+    async run(_: number, ctx: JobContext): Promise<number> {
+      await ctx.take(limit)
+      return 1
+    }
+  }
+  Injectable({ scope: Scope.REQUEST })(Jobs)
+  decorate(Jobs, 'run', JobHandler(double))
+  const { hf } = await start({ imports: [forRoot()], providers: [Jobs] })
+  await hf.pauseLimit(limit, { for: '4m' })
+  const { id } = await hf.enqueue(double, 1)
+  await expectEventually(() => hf.get(id)).toMatchObject({ state: 'scheduled' })
 })
 
 describe('lifecycle', () => {

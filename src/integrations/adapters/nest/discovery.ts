@@ -1,7 +1,9 @@
 /** Finds the decorated methods of an application, and turns them into handlers. */
+
 import { isDeepStrictEqual } from 'node:util'
 import type { ContextId, ModuleRef, ModulesContainer } from '@nestjs/core'
 import { HoldfastError, invalidArgument } from '../../../core/errors.ts'
+import { callAtStart } from '../../../core/steps/direct-path.ts'
 import { groupBy } from '../../../core/values/chunks.ts'
 import { handleBatch } from '../../../definitions/batch-handler.ts'
 import { type Handler, handle, inThread } from '../../../definitions/handler.ts'
@@ -91,7 +93,10 @@ function bindMethod(nest: Nest, module: NestModule, wrapper: Wrapper, key: strin
   if (wrapper.isDependencyTreeStatic() && !wrapper.isTransient)
     return (input, context) => call(wrapper.instance, input, context)
   const resolve = scopedResolver(nest, module, wrapper)
-  return async (input, context) => call(await resolve(context), input, context)
+  return async (input, context) => {
+    const instance = await resolve(context)
+    return callAtStart(() => call(instance, input, context))
+  }
 }
 
 function rejectDuplicates(handlers: readonly Pick<HandlerMethod, 'contract' | 'label'>[]): void {
