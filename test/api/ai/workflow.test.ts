@@ -1,5 +1,5 @@
 /** Tests agents and chats whose own steps retry durably. The calls of models and tools keep their usual rules. */
-import { defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
+import { defineJob, defineLimit, handle, inThread, type JobContext, retry } from 'holdfast'
 import { answerApproval, chatResponse, durableModel, durableTools } from 'holdfast/ai'
 import { rehearse } from 'holdfast/testing'
 import { describe, expect, test, vi } from 'vitest'
@@ -37,6 +37,20 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
       const model = mockModel((options, call) => (call === 2 ? outage() : script(options, call)))
       const { hf, job, state } = await start((ctx) => ask(ctx, model, { look }))
       expect([await state(), (await hf.attempts(job.id)).length]).toEqual(['completed', 2])
+    })
+
+    test.each(['model', 'tool'])('frees the slot while a %s waits for a limit', async (taker) => {
+      const limit = defineLimit('tokens', [{ limit: 5_000, per: '1h' }])
+      const hf = await openStore()
+      await hf.pauseLimit(limit, { for: '4m' })
+      const run = async (_: unknown, ctx: JobContext) => {
+        const model = durableModel(ctx, mockModel(usingTools(toolCall('look'))), taker === 'model' ? { limit } : {})
+        const tools = durableTools(ctx, { look: { inputSchema, execute: () => ctx.take(limit).then(() => 'seen') } })
+        return (await ai[method]({ ...defaults, model, tools } as never)).text
+      }
+      const { id } = await hf.enqueue(agent, null)
+      await hf.runUntilEmpty({ handlers: [handle(agent, run)] })
+      expect(await hf.explain(id)).toMatchObject({ state: 'scheduled', limit: { name: 'tokens' } })
     })
 
     test('gives the model the error of a tool at once', async () => {

@@ -3,8 +3,8 @@ import { defineEntity, defineJob, handle, handleEntity, type JobContext, retry, 
 import { expect, test } from 'vitest'
 import { limitScene, type Sync, sync, tenantLimit } from './limit-scene.ts'
 
-const HOUR = 3_600_000
-const quota = tenantLimit(1, '1h')
+const WINDOW = 400_000
+const quota = tenantLimit(1, '400s')
 
 async function pausedScene(pause: string) {
   const scene = limitScene()
@@ -17,15 +17,15 @@ test.each<[string, 'running' | 'scheduled', (io: () => Promise<void>) => Sync]>(
   [
     'I/O and then a step',
     'running',
-    (io) => (_, ctx) => io().then(() => ctx.step('a', io).then(() => ctx.take(quota))),
+    (io) => (_, ctx) => io().then(() => ctx.step('a', () => io()).then(() => ctx.take(quota))),
   ],
   [
     'a step and then I/O',
     'running',
-    (io) => (_, ctx) => ctx.step('a', io).then(() => io().then(() => ctx.take(quota))),
+    (io) => (_, ctx) => ctx.step('a', () => io()).then(() => io().then(() => ctx.take(quota))),
   ],
   ['I/O in its step', 'running', (io) => (_, ctx) => ctx.step('a', () => io().then(() => ctx.take(quota)))],
-  ['a step', 'scheduled', (io) => (_, ctx) => ctx.step('a', io).then(() => ctx.take(quota))],
+  ['a step', 'scheduled', (io) => (_, ctx) => ctx.step('a', () => io()).then(() => ctx.take(quota))],
   ['I/O before its step', 'scheduled', (io) => (_, ctx) => io().then(() => ctx.step('a', () => ctx.take(quota)))],
 ])('a job whose take follows %s is %s', async (_, state, handlerWith) => {
   const { io, start, enqueue, pass, counts } = await pausedScene('1m')
@@ -59,17 +59,17 @@ test('snoozed jobs keep their order, and each runs again once, when its unit is 
     calls.push(key)
   }
   await start(run, { concurrency: 1, middleware: [{ run: (_, next) => next().catch((error) => seen.push(error)) }] })
-  await pass(HOUR / 2)
+  await pass(WINDOW / 8)
   await wait(hf.enqueue(sync, 'late'))
-  await pass(HOUR)
+  await pass(WINDOW)
   expect([calls.join(), reads.join()]).toEqual(['0,1', '0,1,2,3,late,1'])
-  await pass(3 * HOUR)
+  await pass(3 * WINDOW)
   expect([calls.join(), reads.length]).toEqual(['0,1,2,3,late', 9])
   expect(seen).toEqual(Array(4).fill(expect.any(Snooze)))
 })
 
 test("a workflow's catch does not see the Snooze of a step, and a parallel step finishes once", async () => {
-  const { hf, io, wait, pass } = await pausedScene('1h')
+  const { hf, io, wait, pass } = await pausedScene('400s')
   const [flow, log] = [defineJob('flow', { workflow: true }), [] as string[]]
   const run = (_: unknown, ctx: JobContext) =>
     Promise.all([
@@ -80,7 +80,7 @@ test("a workflow's catch does not see the Snooze of a step, and a parallel step 
   await wait(hf.worker({ handlers: [handle(flow, run)] }))
   await pass(6_000)
   expect(await wait(hf.explain(id))).toMatchObject({ state: 'scheduled', limit: { name: 'tenant' } })
-  await pass(HOUR)
+  await pass(WINDOW)
   expect([(await wait(hf.get(id)))?.state, log]).toEqual(['completed', ['slow']])
 })
 
@@ -91,14 +91,14 @@ test.each<[string, (ctx: JobContext) => Promise<unknown>]>([
       while ((await ctx.take(quota).catch(() => null)) === null);
     },
   ],
-  ['goes on to await an earlier sleep', (ctx) => Promise.allSettled([ctx.sleep('nap', '30m'), ctx.take(quota)])],
+  ['goes on to await an earlier sleep', (ctx) => Promise.allSettled([ctx.sleep('nap', '1m'), ctx.take(quota)])],
 ])('frees the slot of a snoozed handler that %s', async (_, run) => {
-  const { io, start, enqueue, pass, counts } = await pausedScene('1h')
+  const { io, start, enqueue, pass, counts } = await pausedScene('400s')
   await enqueue(1)
   await start((_key, ctx) => io().then(() => run(ctx)))
   await pass(20_000)
   expect(await counts()).toMatchObject({ scheduled: 1 })
-  await pass(HOUR)
+  await pass(WINDOW)
   expect(await counts()).toMatchObject({ completed: 1 })
 })
 
