@@ -121,5 +121,7 @@ test('explain and the findings advise an earlier take', async () => {
   const text = expect.stringContaining('2 handlers wait in memory for a named limit')
   const explained = await wait(Promise.all(jobs.map(({ id }) => hf.explain(id))))
   expect(explained).toMatchObject([{ suggestedAction }, { suggestedAction }, { suggestedAction, summary: text }])
-  expect(await wait(hf.findings())).toContainEqual(expect.objectContaining({ kind: 'wait_exceeded', text, advice: suggestedAction }))
+  expect(await wait(hf.findings())).toContainEqual(
+    expect.objectContaining({ kind: 'wait_exceeded', text, advice: suggestedAction }),
+  )
 })
