@@ -77,7 +77,7 @@ export class RateLimitPauses {
     const { backend, recall } = this.#options
     // A paused key would block its whole partition, so topics do not support key pauses.
     const key = jobKey === undefined || (await this.#isTopic(queue)) ? undefined : jobKey
-    const pause = { by: null, reason, forMs, onlyIfLonger: true } as const
+    const pause = { by: null, reason, forMs, isRateLimit: true } as const
     if (key === undefined) await backend.ask('queue.policy', { changes: [{ queue, paused: true, pause }] })
     else await backend.ask('key.change', { queue, changes: [{ key, paused: true, pause }] })
     recall(queue, key)

@@ -105,7 +105,8 @@ function tryRead(stored: StoredSchedule): Schedule | null {
 /** Returns the change that starts a timed pause again if it began beyond the horizon. */
 function restartOf(pause: Pause | null | undefined, horizon: number): PauseChange | null {
   if (pause?.until === undefined || pause.since <= horizon) return null
-  return { paused: true, pause: { by: pause.by, reason: pause.reason, forMs: pause.until - pause.since } }
+  const { by, reason, since, until } = pause
+  return { paused: true, pause: { by, reason, forMs: until - since, mayShorten: true } }
 }
 
 async function repairLimits(backend: BackendActor, horizon: number): Promise<void> {

@@ -88,14 +88,24 @@ const subjectOf = (queue: string, key: string | undefined): string =>
 async function pause(context: CommandContext): Promise<void> {
   const { flags, output } = context
   const [key, forMs] = [textFlag(flags, 'key'), durationFlag(flags, 'for')]
-  const queue = await withStore(context, async (store) => {
+  const { queue, isExtended } = await withStore(context, async (store) => {
     const queueName = await findTarget(context, store)
     const [reason, by] = [nameFlag(flags, 'reason'), nameFlag(flags, 'by') ?? userName()]
     await store.pause(queueName, defined({ key, for: forMs, reason, by }))
-    return queueName
+    return { queue: queueName, isExtended: forMs === undefined || !(await lastsLonger(store, queueName, key, forMs)) }
   })
   const period = forMs === undefined ? '' : ` for ${showExactSpan(forMs)}`
-  output.result({ queue, paused: true, ...defined({ key, forMs }) }, `${subjectOf(queue, key)} is paused${period}`)
+  const status = isExtended ? `is paused${period}` : 'keeps its longer pause. To shorten the pause, resume first'
+  const result = { queue, paused: true, ...defined({ key, forMs: isExtended ? forMs : undefined }) }
+  output.result(result, `${subjectOf(queue, key)} ${status}`)
+}
+
+async function lastsLonger(store: Holdfast, queue: string, key: string | undefined, forMs: number): Promise<boolean> {
+  const target = key === undefined ? await store.policy(queue) : (await store.keys(queue, { keys: [key] })).keys[0]
+  if (target?.pause == null) return false
+  const { since, until = Number.POSITIVE_INFINITY } = target.pause
+  // The first comparison needs no local clock, and is enough for a new pause.
+  return until - since > forMs && until - Date.now() > forMs
 }
 
 async function resume(context: CommandContext): Promise<void> {

@@ -75,8 +75,7 @@ const OUTAGE_CODES = ['STORE_UNAVAILABLE', 'STORE_TIMEOUT', 'STORE_BUSY', 'STORE
 /** Custom error codes from handlers are grouped under `other` to bound cardinality. */
 const codeLabel = (code: string): string => (Object.hasOwn(FAILURE_CLASSES, code) ? code : OTHER)
 
-/** Only the pause for a `RateLimited` sets `onlyIfLonger`. `hf.pause()` always replaces the current pause. */
-const isRateLimitPause = ({ pause }: PauseChange): boolean => pause?.onlyIfLonger === true
+const isRateLimitPause = ({ pause }: PauseChange): boolean => pause?.isRateLimit === true
 
 /** Derives counts from the requests and replies of store calls. */
 const CALL_COUNTERS: {

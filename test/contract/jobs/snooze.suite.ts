@@ -43,7 +43,7 @@ const watchPauses =
         const value = Reflect.get(target, name)
         if (name !== 'call') return typeof value === 'function' ? value.bind(target) : value
         return async (type: string, request: unknown, ...rest: unknown[]) => {
-          if (JSON.stringify(request).includes('onlyIfLonger')) await onPause()
+          if (JSON.stringify(request).includes('isRateLimit')) await onPause()
           return value.call(target, type, request, ...rest)
         }
       },

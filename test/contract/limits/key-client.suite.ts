@@ -95,12 +95,11 @@ function workerTests({ harness }: SuiteContext): void {
     })
   }
 
-  it('wakes an idle worker when a key is resumed, its limit is raised or its pause is shortened', async () => {
+  it('wakes an idle worker when a key is resumed or its limit is raised', async () => {
     const [hf, other] = [await harness().connect(), await harness().connect()]
     await hf.pause(QUEUE, { key: 'resumed' })
-    await hf.pause(QUEUE, { key: 'shortened' })
     await hf.setKeyPolicy(QUEUE, 'raised', { rate: { limit: 1, per: '1h' } })
-    for (const tenant of ['resumed', 'shortened', 'raised', 'raised']) await enqueue(hf, tenant, 1)
+    for (const tenant of ['resumed', 'raised', 'raised']) await enqueue(hf, tenant, 1)
     const { started, handlers } = recorder()
     await harness().worker(hf, { handlers, poll: '1h' })
     const completed = (count: number) =>
@@ -110,17 +109,21 @@ function workerTests({ harness }: SuiteContext): void {
     await completed(2)
     await other.setKeyPolicy(QUEUE, 'raised', null)
     await completed(3)
-    await other.pause(QUEUE, { key: 'shortened', for: 100 })
-    await completed(4)
-    expect(started).toEqual(['raised', 'resumed', 'raised', 'shortened'])
+    expect(started).toEqual(['raised', 'resumed', 'raised'])
   })
 
-  it('wakes an idle worker when the pause of its queue is given an end', async () => {
+  it.each([{}, { key: 'acme' }])('lets no timed pause lift an endless one: %j', async (target) => {
     const hf = await harness().connect()
-    await hf.pause(QUEUE)
-    const job = await hf.enqueue(call, { tenant: null })
+    await hf.pause(QUEUE, { ...target, by: 'admin' })
+    const job = await hf.enqueue(call, { tenant: 'acme' })
+    await hf.pause(QUEUE, { ...target, by: 'script', for: '1m' })
+    await harness().advance(120_000)
+    const { pause } =
+      (target.key ? (await hf.keys(QUEUE, { keys: [target.key] })).keys[0] : await hf.policy(QUEUE)) ?? {}
+    expect(pause).toEqual({ by: 'admin', reason: null, since: expect.any(Number) })
+    await hf.resume(QUEUE, target)
+    await hf.pause(QUEUE, { ...target, for: 100 })
     await harness().worker(hf, { handlers: [handle(call, () => 'done')], poll: '1h' })
-    await hf.pause(QUEUE, { for: 100 })
     expect(await within(job.result(), 'the result')).toBe('done')
   })
 
@@ -290,6 +293,7 @@ function explainTests({ harness }: SuiteContext): void {
       summary: expect.stringMatching(/^ready; key acme in queue default has been paused for .* by ada: unpaid$/),
       suggestedAction: expect.stringContaining('hf.resume(queue, { key })'),
     })
+    await hf.resume(QUEUE, { key: 'acme' })
     await hf.pause(QUEUE, { key: 'acme', for: '2h' })
     await hf.pause(QUEUE, { for: '3h' })
     const until = expect.any(Number)

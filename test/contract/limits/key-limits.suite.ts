@@ -266,7 +266,7 @@ function keyPauseTests({ harness }: SuiteContext, open: () => Promise<Backend>):
     await fill(raw, { longer: 1, shorter: 1 })
     await changeKeys(raw, { key: 'longer', ...pauseFor(HOUR) }, { key: 'shorter', paused: true })
     expect(await startAll(raw)).toEqual({})
-    await changeKeys(raw, { key: 'longer', ...pauseFor(5 * HOUR) }, { key: 'shorter', ...pauseFor(HOUR) })
+    await changeKeys(raw, { key: 'longer', ...pauseFor(5 * HOUR) }, { key: 'shorter', ...shortenTo(HOUR) })
     await harness().advance(2 * HOUR)
     expect(await startAll(raw)).toEqual({ shorter: 1 })
   })
@@ -382,6 +382,9 @@ interface PauseTarget {
   read(raw: Backend): Promise<Pause | null>
 }
 
+const shortenTo = (forMs: number) =>
+  ({ paused: true, pause: { by: null, reason: null, forMs, mayShorten: true } }) as const
+
 const PAUSE_TARGETS: Readonly<Record<string, PauseTarget>> = {
   queue: { change: setPolicy, read: async (raw) => (await policiesOf(raw))[0]?.pause ?? null },
   key: {
@@ -427,17 +430,17 @@ function pauseTests({ harness }: SuiteContext): void {
       await change(raw, { paused: true })
       await harness().advance(HOUR)
       expect(await read(raw)).toEqual({ by: null, reason: null, since })
-      await change(raw, pauseFor(HOUR))
+      await change(raw, shortenTo(HOUR))
       await harness().advance(HOUR)
       expect(await read(raw)).toBeNull()
       await change(raw, { paused: true })
       expect((await read(raw))?.since).toBeGreaterThan(since + 2 * HOUR)
     })
 
-    it(`never shortens a ${name} pause with onlyIfLonger`, async () => {
+    it(`keeps the longer ${name} pause`, async () => {
       const raw = await harness().raw()
       const extend = (reason: string, forMs: number) =>
-        change(raw, { paused: true, pause: { by: null, reason, forMs, onlyIfLonger: true } })
+        change(raw, { paused: true, pause: { by: null, reason, forMs } })
       await extend('first', 2 * HOUR)
       const first = await read(raw)
       expect(first?.reason).toBe('first')

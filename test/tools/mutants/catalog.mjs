@@ -578,7 +578,7 @@ export const MUTANTS = [
     guard: 'redis-key-pause-is-not-shortened',
     change: 'false',
     file: 'test/unit/backends/redis/keys.test.ts',
-    test: 'a shorter automatic pause does not replace a longer one',
+    test: 'a shorter pause does not replace a longer one',
   },
   {
     guard: 'redis-batch-deduplicates-key',

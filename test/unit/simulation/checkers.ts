@@ -293,7 +293,7 @@ export function checkPauses(run: Run, keyOf: (ref: string | null) => string | nu
     const applyPolicy = ({ queue, key, paused, pause, storeNow }: FactOf<'policy'>): void => {
       const target = key === undefined ? queue : `${queue} ${key}`
       const until = paused ? storeNow + (pause?.forMs ?? Number.POSITIVE_INFINITY) : 0
-      pausedUntil.set(target, pause?.onlyIfLonger ? Math.max(until, pausedUntil.get(target) ?? 0) : until)
+      pausedUntil.set(target, paused && !pause?.mayShorten ? Math.max(until, pausedUntil.get(target) ?? 0) : until)
     }
     const tokens = new Set<string>()
     for (const fact of run.facts) {

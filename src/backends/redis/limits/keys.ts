@@ -2,8 +2,16 @@
 
 import { invalidArgument } from '../../../core/errors.ts'
 import { BlockerCode } from '../../../lua/key-map/codes.ts'
-import type { KeyBlocker, KeyChange, KeyOverride, KeyUsage, Reply, Request } from '../../protocol/index.ts'
-import { KEY_WAITING_MAX } from '../../protocol/index.ts'
+import {
+  KEY_WAITING_MAX,
+  type KeyBlocker,
+  type KeyChange,
+  type KeyOverride,
+  type KeyUsage,
+  mayUnblock,
+  type Reply,
+  type Request,
+} from '../../protocol/index.ts'
 import type { RedisReply } from '../connection/servers.ts'
 import type { ControlContext } from '../jobs/control.ts'
 import { decodeLetter, listOf, numberOf, optionalNumber, textOf } from '../reply.ts'
@@ -21,8 +29,7 @@ export async function changeKeys(
   await registry.register(queue)
   for (const chunk of chunksOf(changes, CHANGES_PER_CALL, () => 0))
     await session.run('key_change', queue, chunk.flatMap(changeArguments))
-  // Even a pause can let a job start sooner, if it replaces a longer one.
-  if (changes.some(({ pause }) => pause?.onlyIfLonger !== true)) onReady(queue)
+  if (changes.some(mayUnblock)) onReady(queue)
   return {}
 }
 

@@ -10,12 +10,12 @@ export function settingArgument<T>(value: T | null | undefined, pack: (value: T)
 export const rateArgument = (rate: RateLimit | null | undefined): string =>
   settingArgument(rate, ({ limit, perMs, burst }) => `${limit} ${perMs} ${burst}`)
 
-/** Returns the script arguments `paused`, `note`, `pause_ms` and `only_if_longer`. */
+/** Returns the script arguments `paused`, `note`, `pause_ms` and `may_shorten`. */
 export const pauseArguments = ({ paused, pause }: PauseChange): readonly string[] => [
   settingArgument(paused, (isPaused) => (isPaused ? '1' : '0')),
   JSON.stringify([pause?.by ?? null, pause?.reason ?? null]),
   String(pause?.forMs ?? ''),
-  pause?.onlyIfLonger === true ? '1' : '',
+  pause?.mayShorten === true ? '1' : '',
 ]
 
 /** Splits a stored text at its spaces. An empty field is null. */

@@ -1,13 +1,13 @@
 /** Determines which queues may have ready jobs after a message, so that idle workers wake up. Null means any queue. */
 
 import type { JobDefinition } from '../../../core/job.ts'
-import type {
-  EnqueueResult,
-  MessageType,
-  PauseChange,
-  Reply,
-  Request,
-  WithFinishedParents,
+import {
+  type EnqueueResult,
+  type MessageType,
+  mayUnblock,
+  type Reply,
+  type Request,
+  type WithFinishedParents,
 } from '../../protocol/index.ts'
 import { queueOf } from '../../shared/retention.ts'
 
@@ -73,10 +73,6 @@ function maintainedQueues(reply: Reply<'store.maintain'>): readonly (string | nu
   const { promoted, deadlinedIds = [], unknownTypeIds = [] } = reply
   return promoted > 0 ? ANY_QUEUE : [...new Set([...deadlinedIds, ...unknownTypeIds].map(queueOf))]
 }
-
-/** Any change but a pause may let jobs start. So may a timed pause, because it can replace a longer one. */
-const mayUnblock = ({ paused, pause }: PauseChange): boolean =>
-  paused !== true || (pause?.forMs !== undefined && pause.onlyIfLonger !== true)
 
 function queuesOfNotifiedChildren(
   { notifications }: Request<'dependency.notify'>,

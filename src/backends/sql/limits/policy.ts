@@ -168,8 +168,8 @@ function* pauseStateAfter(
 ): Plan<Pick<QueuePolicy, 'paused' | 'pause'>> {
   const before = storedPause(row)
   const paused = requested.paused ?? row?.paused === 1
-  // A stored pause without details has no end, so no other pause is longer.
-  const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.onlyIfLonger === true
+  // A stored pause without details has no end, so a timed pause is shorter.
+  const keepsOldPause = row?.paused === 1 && before === null && requested.pause?.forMs !== undefined
   if (!paused || keepsOldPause) return { paused }
   // Both reads include the store's time.
   const { now } = row ?? (yield* readKeyStatus(requested.queue))

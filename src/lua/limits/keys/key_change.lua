@@ -10,7 +10,7 @@
 --!   is_paused       a `Flag`
 --!   pause_details   who paused the key and why
 --!   pause_ms        the duration of the pause. Empty means until resumed
---!   only_if_longer  a `Flag`: whether to keep an existing pause that ends later
+--!   may_shorten     a `Flag`: whether to replace an existing pause that ends later
 --! returns: 1
 --! flags: allow-oom
 
@@ -30,10 +30,10 @@ local function change_rate(policy, state, text)
   if key_state.format_rate(state.rate) ~= previous_rate then state.debt = 0 end
 end
 
-local function pause(state, pause_details, pause_ms, only_if_longer)
+local function pause(state, pause_details, pause_ms, may_shorten)
   local ends_at = math.min(clock.now + (tonumber(pause_ms) or Time.FOREVER), Time.FOREVER)
   -- @guard redis-key-pause-is-not-shortened
-  if only_if_longer == Flag.ON and ends_at <= (state.paused_until or 0) then return end
+  if may_shorten ~= Flag.ON and ends_at < (state.paused_until or 0) then return end
   -- A key that is already paused keeps the start of its pause, unless the clock has been corrected since.
   local since = state.paused_until and tonumber(state.paused_since or '')
   if not since or since > clock.now + Time.TOLERANCE_MS then state.paused_since = clock.now_text end
@@ -45,7 +45,7 @@ end
 local function apply_changes(policy)
   local get_state, changed = key_state.load_keys(policy, {}), {}
   for first_arg = 1, #ARGV, ARGS_PER_CHANGE do
-    local key, max, rate, weight, is_paused, pause_details, pause_ms, only_if_longer =
+    local key, max, rate, weight, is_paused, pause_details, pause_ms, may_shorten =
       unpack(ARGV, first_arg, first_arg + ARGS_PER_CHANGE - 1)
     local state = get_state(key)
     if not state.is_changed then table.insert(changed, state) end
@@ -55,7 +55,7 @@ local function apply_changes(policy)
     if weight ~= Flag.UNCHANGED and tonumber(weight) ~= state.weight then
       state.weight, state.turn_starts = tonumber(weight), nil
     end
-    if is_paused == Flag.ON then pause(state, pause_details, pause_ms, only_if_longer) end
+    if is_paused == Flag.ON then pause(state, pause_details, pause_ms, may_shorten) end
     if is_paused == Flag.OFF then state.paused_until = nil end
   end
   return changed

@@ -114,6 +114,7 @@ export function metricsSuite({ harness }: SuiteContext): void {
       const paused = async () => valueIn(await scrape(), 'holdfast_queue_paused', { queue: 'api' })
       await hf.pause('api', { for: '1h' })
       expect(await paused()).toBe(1)
+      await hf.resume('api')
       await hf.pause('api', { for: 1 })
       await eventually(async () => !(await hf.policy('api')).paused, 'the pause has ended')
       expect(await paused()).toBe(0)

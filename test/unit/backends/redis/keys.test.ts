@@ -137,7 +137,8 @@ function randomSteps(model: Model, below: (count: number) => number): readonly (
     },
     () => {
       const [key, paused, hours] = [anyKey(), below(2) === 0, below(2)]
-      model.pausedUntil.set(key, paused ? clock.now() + (hours * HOUR || Infinity) : 0)
+      const until = Math.max(model.pausedUntil.get(key) ?? 0, clock.now() + (hours * HOUR || Infinity))
+      model.pausedUntil.set(key, paused ? until : 0)
       return changeKeys({ key, paused, pause: { by: null, reason: null, ...(hours > 0 && { forMs: HOUR }) } })
     },
     () => {
@@ -234,10 +235,10 @@ test('a claim that is limited by bytes uses only the turns and tokens of the job
   expect(throttled).toEqual([{ queue: 'mail', reason: 'KEY_LIMIT_EXCEEDED', inMs: HOUR / 5 }])
 })
 
-test('a shorter automatic pause does not replace a longer one', async () => {
+test('a shorter pause does not replace a longer one', async () => {
   const pause = (forMs: number) => ({ key: 'a', paused: true, pause: { by: null, reason: null, forMs } })
   await changeKeys(pause(9_000))
-  await changeKeys({ ...pause(10), pause: { ...pause(10).pause, onlyIfLonger: true } })
+  await changeKeys(pause(10))
   expect(await listed(['a'])).toMatchObject([{ blockedBy: 'paused', blockedForMs: 9_000 }])
 })
 
