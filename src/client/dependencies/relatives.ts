@@ -1,8 +1,10 @@
 /** Reads the parents and children of a job. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readInParts } from '../../actors/kernel/job-reads.ts'
+import { readInParts, WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { childrenAfter } from '../../actors/kernel/store-reads.ts'
 import { CHILDREN_MAX, type StoredJob } from '../../backends/protocol/index.ts'
+import type { HoldfastError } from '../../core/errors.ts'
+import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import type { JobDetail, JobId, JobRelative } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import { TRIGGER_PREFIX } from '../../core/trigger.ts'
@@ -33,6 +35,21 @@ export async function* eachWithTriggers(
       triggers.push(...page)
     }
     yield [job, triggers]
+  }
+}
+
+/**
+ * Reads jobs in one call, without their values. Their `children` list the triggers of hooks and of callers above. A
+ * damaged job is left out like a missing one, because it cannot run or be resumed.
+ */
+export async function readWithTriggers(ids: readonly JobId[], backend: BackendActor): Promise<readonly StoredJob[]> {
+  if (ids.length === 0) return []
+  try {
+    const { jobs } = await backend.ask('job.get', { ids, ...WITHOUT_VALUES, childrenAfter: BEFORE_HOOK_TRIGGERS })
+    return jobs.filter((job) => job !== null)
+  } catch (error) {
+    if ((error as HoldfastError).code !== 'STORE_CORRUPT') throw error
+    return ids.length === 1 ? [] : (await Promise.all(ids.map((id) => readWithTriggers([id], backend)))).flat()
   }
 }
 

@@ -94,6 +94,15 @@ export class LateHooks implements TriggerHandler {
     await this.#forEachBatch(ids, hasHooks, (jobs) => this.#attachTo(jobs.filter(({ job }) => !isTerminal(job.state))))
   }
 
+  /** Returns a test for the jobs that a running worker would give an `onCancelled` hook. */
+  async cancelHookFilter(): Promise<(job: StoredJob) => boolean> {
+    const workers = await this.#context.definitions.publishers().catch((error: HoldfastError) => {
+      if (isRefusal(error)) return []
+      throw error
+    })
+    return (job) => !isAuxiliaryJob(job) && findDefinition(workers, job)?.hooks?.onCancelled !== undefined
+  }
+
   /** Attaches hooks where an expired lease may finish the job. Returns the counts with the definitions' limits. */
   async beforeExpiry(leases: readonly ExpiredLease[]): Promise<ReadonlyMap<JobId, AttemptCounts>> {
     const fatal = new Map(

@@ -1,22 +1,21 @@
 /**
- * Decides which finished sub-jobs a purge must spare. A caller needs the sub-jobs of a call until it has stored their
+ * Decides which sub-jobs must not be deleted. A caller needs the sub-jobs of a call until it has stored their
  * results, if it can still continue: it is unfinished, or an open dead letter. A failed call has stored no results, and
- * a resume continues its sub-jobs, including the failed ones.
+ * a resume continues its sub-jobs, including the failed ones. A redrive needs its dead letter in the same way.
  *
  * A need never returns once it has ended, so the purge can delete a sub-job without locking its caller.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
-import type { PinnedSubJob, StoredCheckpoint } from '../../backends/protocol/index.ts'
-import type { HoldfastError } from '../../core/errors.ts'
+import type { PinnedSubJob, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobId, type JobState } from '../../core/job.ts'
-import { isSubJobTrigger, triggerId } from '../../core/trigger.ts'
+import { isSubJobTrigger } from '../../core/trigger.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { headOf } from '../../rules/steps/checkpoint.ts'
 import { describeCall, parseGroupTrigger } from '../../rules/steps/sub-jobs.ts'
+import { readWithTriggers } from '../dependencies/relatives.ts'
 
-interface Caller {
+export interface Caller {
   readonly id: JobId
   readonly state: JobState
 }
@@ -40,6 +39,10 @@ function completedCall(caller: JobId, checkpoint: StoredCheckpoint): string | re
   }
 }
 
+/** `job` must come from `readWithTriggers`. */
+export const pinsOf = ({ id, children }: StoredJob): readonly PinnedSubJob[] =>
+  (children?.ids ?? []).filter(isSubJobTrigger).map((trigger) => ({ id, trigger }))
+
 /** Use an instance for one purge only. It caches checkpoints, and so misses the results that are stored later. */
 export class SubJobNeeds {
   readonly #backend: BackendActor
@@ -50,11 +53,9 @@ export class SubJobNeeds {
     this.#backend = backend
   }
 
-  async split(subJobs: readonly PinnedSubJob[]): Promise<{ needed: NeededSubJob[]; unneededIds: JobId[] }> {
+  async findNeeded(subJobs: readonly PinnedSubJob[]): Promise<NeededSubJob[]> {
     if (this.#storedCalls.size > CACHED_CALLERS_MAX) this.#storedCalls.clear()
-    const needed = await this.#findNeeded(subJobs)
-    const neededIds = new Set(needed.map(({ id }) => id))
-    return { needed, unneededIds: subJobs.map(({ id }) => id).filter((id) => !neededIds.has(id)) }
+    return this.#findNeeded(subJobs)
   }
 
   async #findNeeded(subJobs: readonly PinnedSubJob[]): Promise<NeededSubJob[]> {
@@ -84,27 +85,9 @@ export class SubJobNeeds {
       else closedIds.push(id)
     }
     // A failure cancels the nested callers below it, and a resume continues them.
-    for (const { id, caller } of await this.#findNeeded(await this.#pinnedAmong(closedIds))) continuing.set(id, caller)
+    const pins = (await readWithTriggers(closedIds, this.#backend)).flatMap(pinsOf)
+    for (const { id, caller } of await this.#findNeeded(pins)) continuing.set(id, caller)
     return continuing
-  }
-
-  async #pinnedAmong(ids: readonly JobId[]): Promise<readonly PinnedSubJob[]> {
-    if (ids.length === 0) return []
-    try {
-      const { jobs } = await this.#backend.ask('job.get', {
-        ids,
-        ...WITHOUT_VALUES,
-        childrenAfter: triggerId('subjob'),
-      })
-      return ids.flatMap((id, index) => {
-        const trigger = jobs[index]?.children?.ids.find(isSubJobTrigger)
-        return trigger === undefined ? [] : { id, trigger }
-      })
-    } catch (error) {
-      if ((error as HoldfastError).code !== 'STORE_CORRUPT') throw error
-      // A damaged job cannot be resumed, and must not stop the purge.
-      return ids.length === 1 ? [] : (await Promise.all(ids.map((id) => this.#pinnedAmong([id])))).flat()
-    }
   }
 
   async #readStoredCalls(callers: readonly JobId[]): Promise<void> {

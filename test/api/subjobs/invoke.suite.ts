@@ -106,7 +106,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty(options)
       const [, , cancelled = '', removed = ''] = await subJobIds(hf, job.id)
       await hf.cancel(cancelled)
-      await hf.remove(removed)
+      await (await harness().raw()).call('job.remove', { ids: [removed] })
       const replay = await hf.replay(cancelled)
       await harness().worker(hf, { ...options, queues: ['default', UNSERVED.queue] })
       expect(await job.result()).toMatchObject([
@@ -124,7 +124,7 @@ export function invokeSuite({ harness }: SuiteContext): void {
       const job = await hf.enqueue(caller, null)
       const options = calling((ctx) => ctx.invoke('one', double, 1, UNSERVED).catch(({ cause }) => cause.code))
       await hf.runUntilEmpty(options)
-      await hf.remove((await subJobIds(hf, job.id))[0] ?? '')
+      await (await harness().raw()).call('job.remove', { ids: await subJobIds(hf, job.id) })
       await hf.maintain()
       await hf.runUntilEmpty(options)
       expect(await hf.get(job.id)).toMatchObject({ output: 'JOB_NOT_FOUND' })

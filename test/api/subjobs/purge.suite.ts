@@ -1,4 +1,4 @@
-/** Tests which finished sub-jobs a purge spares for their callers, and which it deletes. */
+/** Tests which sub-jobs a purge or a removal spares for their callers, and which it deletes. */
 import { defineJob, type Holdfast, HoldfastError, handle, type JobContext, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { over } from '../../support/faulty-backend.ts'
@@ -231,13 +231,52 @@ export function subJobPurgeSuite({ harness }: SuiteContext): void {
       expect(warnings()).toEqual([])
     })
 
-    it('does not stop remove() from deleting a needed sub-job', async () => {
-      const { hf } = await connect()
+    it('spares unfinished sub-jobs too, and remove() refuses both kinds until the caller is cancelled', async () => {
+      const { hf, warnings } = await connect()
       const job = await hf.enqueue(caller, null)
       await hf.runUntilEmpty(waitingForPart([0, 1]))
-      const [, completed = ''] = await subJobIds(hf, job.id)
-      await hf.remove(completed)
-      expect(await states(hf, [completed])).toEqual([undefined])
+      const ids = await subJobIds(hf, job.id)
+      const refusal = { code: 'INVALID_STATE', message: expect.stringContaining(`holdfast cancel ${job.id}`) }
+      for (const id of ids) await expect(hf.remove(id)).rejects.toMatchObject(refusal)
+      expect(await hf.purge('parts', { state: 'scheduled' })).toBe(0)
+      expect(warnings()).toMatchObject([{ count: 1, caller_id: job.id }])
+      await hf.cancel(job.id)
+      for (const id of ids) await hf.remove(id)
+      expect(await states(hf, ids)).toEqual([undefined, undefined])
+    })
+
+    it('refuses to remove the sub-jobs of an open dead letter, so a redrive repeats no step', async () => {
+      const { hf } = await connect()
+      const { state, options } = shop()
+      const job = await hf.enqueue(caller, null)
+      await hf.runUntilEmpty(options)
+      for (const id of await subJobIds(hf, job.id))
+        await expect(hf.remove(id)).rejects.toMatchObject({ code: 'INVALID_STATE', details: { callerId: job.id } })
+      state.isBroken = false
+      await hf.redrive(job.id)
+      await hf.runUntilEmpty(options)
+      expect(state.charged).toEqual([1, 2, UNLUCKY])
+    })
+
+    it('removes a dead sub-job whose caller has handled the failure', async () => {
+      const { hf } = await connect()
+      const job = await hf.enqueue(caller, null)
+      await hf.runUntilEmpty(calling((ctx) => ctx.invoke('one', double, UNLUCKY).catch(() => ctx.sleep('rest', '1d'))))
+      const ids = await subJobIds(hf, job.id)
+      await hf.remove(ids[0] ?? '')
+      expect(await states(hf, ids)).toEqual([undefined])
+    })
+
+    it('leaves nothing of unfinished callers and their sub-jobs at every depth', async () => {
+      const { hf, warnings } = await connect()
+      const descend = (level: number, ctx: JobContext): unknown => {
+        if (level < 0) return level
+        return level === 0 ? ctx.sleep('rest', '1d') : ctx.invokeMany('next', nested, [-1, level - 1])
+      }
+      await hf.enqueue(nested, 4)
+      await hf.runUntilEmpty({ handlers: [handle(nested, descend)] })
+      expect(await hf.purge('default', { state: ['scheduled', ...FINISHED.state] })).toBe(9)
+      expect({ total: await total(hf), warnings: warnings() }).toEqual({ total: 0, warnings: [] })
     })
 
     it('reads no job if it finds no sub-job', async () => {

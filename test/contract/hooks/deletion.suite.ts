@@ -1,4 +1,4 @@
-/** Tests that deleting jobs loses no pending hook, and warns about the hooks of unfinished jobs. */
+/** Tests that deleting jobs loses no hook. */
 import { defineJob, handle } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { codeOf, eventually } from '../../support/event.ts'
@@ -25,7 +25,7 @@ export function hookDeletionSuite({ harness }: SuiteContext): void {
           }),
       })
       const [removed, purged] = [await hf.enqueue(charge, 1), await hf.enqueue(charge, 2)]
-      next.push(removed.id)
+      await raw.call('job.cancel', { ids: [removed.id], force: false, retentionMs: null })
       await hf.remove(removed.id)
       next.push(purged.id)
       expect(await hf.purge('default', { state: 'cancelled' })).toBe(1)
@@ -50,18 +50,59 @@ export function hookDeletionSuite({ harness }: SuiteContext): void {
       await hf.setPolicy('hooks', { enqueueRate: null })
       expect(await hf.purge('default', { state: 'cancelled' })).toBe(2)
       expect((await runHooks(hf)).map(({ id }) => id)).toEqual(ids.slice(1))
-      expect(warnings.map(({ code }) => code)).not.toContain('UNFINISHED_JOB_DELETED')
     })
 
-    it.each(['remove', 'purge'])('warns if %s deletes an unfinished job that has hooks', async (method) => {
+    it('spares an unfinished job with onCancelled and its hook job, until they have run', async () => {
       const { warnings, logger } = recordWarnings()
       const hf = await harness().connect({ logger })
-      const deleteJob = (id: string) => (method === 'remove' ? hf.remove(id) : hf.purge('default', { state: 'queued' }))
-      await deleteJob((await hf.enqueue('plain', 1)).id)
-      const before = warnings.map(({ code }) => code)
-      await deleteJob((await hf.enqueue(charge, 1)).id)
-      expect(warnings.map(({ code }) => code)).toEqual([...before, 'UNFINISHED_JOB_DELETED'])
-      expect(before).not.toContain('UNFINISHED_JOB_DELETED')
+      const { id } = await hf.enqueue(charge, 1)
+      await hf.enqueue(defineJob('alerted', { onDead: defineJob('alert') }), 1)
+      await expect(hf.remove(id)).rejects.toMatchObject({
+        code: 'INVALID_STATE',
+        message: expect.stringContaining(`holdfast cancel ${id}`),
+      })
+      expect(await hf.purge('default', { state: 'queued' })).toBe(1)
+      expect(warnings).toMatchObject([{ code: 'PURGE_INCOMPLETE', job_id: id, count: 1 }])
+      await hf.cancel(id)
+      await hf.remove(id)
+      const [hook] = (await hf.list({ type: 'restock' })).jobs
+      expect(await codeOf(hf.remove(hook?.id ?? ''))).toBe('INVALID_STATE')
+      expect(await runHooks(hf)).toMatchObject([{ id }])
+    })
+
+    it('spares a job that has its hook from a worker, and one that a running worker would give it', async () => {
+      const hf = await harness().connect()
+      const handlers = [handle(charge, (_, ctx) => ctx.sleep('rest', '1d'))]
+      const started = await hf.enqueue(charge.type, 1)
+      await hf.runUntilEmpty({ handlers })
+      const admin = await harness().connect()
+      expect(await codeOf(admin.remove(started.id))).toBe('INVALID_STATE')
+      expect(await admin.purge('default', { state: 'scheduled' })).toBe(0)
+      await harness().worker(hf, { handlers })
+      const delayed = await hf.enqueue(charge.type, 2, { delay: '1d' })
+      expect(await codeOf(hf.remove(delayed.id))).toBe('INVALID_STATE')
+      expect(await hf.purge('default', { state: 'scheduled' })).toBe(0)
+    })
+
+    it('purges old waiting jobs in bulk beside a job that has started', async () => {
+      const calls: string[] = []
+      const admin = await harness().connect()
+      const task = defineJob('task')
+      await admin.enqueue(task, null)
+      await admin.runUntilEmpty({ handlers: [handle(task, (_, ctx) => ctx.sleep('rest', '1d'))] })
+      await admin.enqueueMany(Array.from({ length: 450 }, (_, input) => ({ job: 'plain', input })))
+      await harness().advance(3_600_000)
+      const hf = await harness().connect({
+        wrap: (backend) =>
+          over(backend, {
+            call: (type, request) => {
+              calls.push(type)
+              return backend.call(type, request)
+            },
+          }),
+      })
+      expect(await hf.purge('default', { state: 'queued' })).toBe(450)
+      expect(calls.filter((type) => type === 'job.get' || type === 'job.remove')).toEqual(['job.get'])
     })
 
     it.each(['before', 'during'])('keeps a hook job that is enqueued %s a purge of its queue', async (when) => {
@@ -88,7 +129,7 @@ export function hookDeletionSuite({ harness }: SuiteContext): void {
         expect(await hf.purge('hooks', { state: 'queued', olderThan: '1h' })).toBe(0)
       }
       expect(await hf.purge('hooks', { state: 'queued' })).toBe(1)
-      expect(warnings.filter(({ code }) => code === 'HOOK_JOBS_KEPT')).toMatchObject([{ count: 1 }])
+      expect(warnings.filter(({ code }) => code === 'PURGE_INCOMPLETE')).toMatchObject([{ count: 1 }])
       expect(await runHooks(hf)).toMatchObject([{ id }])
     })
 

@@ -125,6 +125,7 @@ export function hookEnqueueSuite({ harness, capabilities }: SuiteContext): void 
         hookOf,
         summary: expect.stringContaining(`it is the onCancelled hook of ${id}`),
       })
+      await hf.cancel(hookId)
       await hf.remove(hookId)
       expect((await hf.explain(id))?.hookJob?.state).toBeNull()
     })

@@ -68,7 +68,7 @@ export function entityRemovalSuite({ harness }: SuiteContext): void {
       await hf.enqueue(double, 1)
       await harness().advance(10 * MINUTE)
       expect(await purge()).toBe(1)
-      expect(codes).toContain('TIMER_JOBS_KEPT')
+      expect(codes).toContain('PURGE_INCOMPLETE')
       const id = (await timerJobs(hf)).find(({ entity }) => entity?.timer?.name === 'b')?.id ?? ''
       await expect(hf.remove(id)).rejects.toMatchObject({
         code: 'INVALID_STATE',
