@@ -157,7 +157,7 @@ describe.each(SDKS)('AI SDK $version', (sdk) => {
     await decide(app)
     await eventually(async (see) => see((await deadLetters()).length) === 2, 'the dead letters')
     await expectTranscript(page, 'Hi / output-available / A', 'error')
-    await hf.replay(String((await deadLetters()).find(({ id }) => id !== question?.id)?.id))
+    await hf.redrive(String((await deadLetters()).find(({ id }) => id !== question?.id)?.id))
     await page.sendMessage({ text: 'B' })
     await expectTranscript(page, 'Hi / output-available / A / OK / B / OK')
     expect(execute).toHaveBeenCalledOnce()

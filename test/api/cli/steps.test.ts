@@ -2,7 +2,6 @@
 import { join } from 'node:path'
 import { connect, defineJob, handle, retry } from 'holdfast'
 import { afterAll, expect, it } from 'vitest'
-import { dispatch } from '#dist/src/cli/dispatch.js'
 import { runInProcess, temporaryFolder } from '../../support/cli.ts'
 import { runFailedTrip } from '../../support/saga.ts'
 import { silent } from '../../support/silent.ts'
@@ -71,35 +70,35 @@ it('names the step that dead-lettered a job, and replays from a step', async () 
   expect(await holdfast('replay', id, '--from-step', 'look up', '--resume')).toMatchObject({ code: 2 })
 })
 
-it('warns on a terminal before a resume gets new keys, unless a flag decides', async () => {
+it.each([
+  ['--resume', '--reuse-keys', '--new-keys'],
+  ['--resume', '--restart'],
+  ['--restart', '--from-step', 'look up'],
+  ['--after-hook', 'resume'],
+])('replay rejects the flags %s %s', async (...flags) => {
+  expect(await holdfast('replay', await stepped(hf, 'declined'), ...flags)).toMatchObject({ code: 2 })
+})
+
+it('replay repeats finished steps only with --restart', async () => {
   const id = await stepped(hf, 'declined')
-  const resumeOnTerminal = async (...flags: string[]): Promise<string> => {
-    let printed = ''
-    const terminal = { isTTY: true, write: (text: string) => (printed += text) }
-    const io = { env: { HOLDFAST_URL: url }, stdout: terminal, stderr: terminal }
-    expect(await dispatch(['replay', id, '--resume', ...flags], io)).toBe(0)
-    return printed
-  }
-  expect(await resumeOnTerminal()).toMatch(/new idempotency keys.*starting in 8 s.*--reuse-keys/s)
-  for (const flag of ['--reuse-keys', '--new-keys']) expect(await resumeOnTerminal(flag)).not.toContain('starting in')
-  expect(await holdfast('replay', id, '--resume', '--reuse-keys', '--new-keys')).toMatchObject({ code: 2 })
+  expect(await holdfast('replay', id)).toMatchObject({ code: 2, stderr: expect.stringMatching(/redrive.*--restart/) })
+  expect(await hf.steps((await json('replay', id, '--restart')).id)).toEqual([])
 })
 
-it('warns when a replay skips steps after a failure hook, and advises against it', async () => {
+it('replay skips steps after a failure hook only if told to', async () => {
   const id = await runFailedTrip(hf)
-  const warnsOfHook = async (...args: string[]) => {
-    const { code, stderr } = await holdfast('replay', ...args)
-    expect(code).toBe(0)
-    return stderr.includes("triggered its onDead hook 'undo-trip', but the replay skips its completed steps")
-  }
   const advice = (await json('explain', id)).suggestedAction
-  expect([await warnsOfHook(id, '--resume'), await warnsOfHook(id, '--from-step', 'hotel')]).toEqual([true, true])
-  expect([await warnsOfHook(id), await warnsOfHook(id, '--from-step', 'flight')]).toEqual([false, false])
-  expect((await holdfast('replay', await stepped(hf, 'declined'), '--resume')).stderr).toBe('')
   expect(advice).toContain(`run all steps again (holdfast redrive ${id} --after-hook restart)`)
+  for (const flags of [['--resume'], ['--from-step', 'hotel']]) {
+    const refusal = { code: 2, stderr: expect.stringContaining("triggered its onDead hook 'undo-trip'") }
+    expect(await holdfast('replay', id, ...flags)).toMatchObject(refusal)
+    expect(await holdfast('replay', id, ...flags, '--after-hook', 'resume')).toMatchObject({ code: 0 })
+  }
+  expect(await holdfast('replay', id, '--from-step', 'flight')).toMatchObject({ code: 0 })
+  expect((await holdfast('replay', await stepped(hf, 'declined'), '--resume')).stderr).toBe('')
 })
 
-it('a bulk replay runs all steps again, and resumes after a hook only if told to', async () => {
+it('a bulk replay repeats steps, or resumes after a hook, only if told to', async () => {
   const id = await runFailedTrip(hf)
   const trips = ['dlq', '--queue', 'trips', '--replay']
   expect(await holdfast(...trips, '--resume')).toMatchObject({
@@ -107,15 +106,15 @@ it('a bulk replay runs all steps again, and resumes after a hook only if told to
     stdout: expect.stringContaining('--after-hook'),
   })
   expect(await holdfast(...trips, '--resume', '--after-hook', 'maybe')).toMatchObject({ code: 2 })
-  const { replayed, repeatedSteps } = await json(...trips, '--dry-run')
+  for (const flags of [[], ['--dry-run']])
+    expect(await holdfast(...trips, ...flags)).toMatchObject({ code: 1, stdout: expect.stringContaining('--restart') })
+  const { replayed, repeatedSteps } = await json(...trips, '--dry-run', '--restart')
   expect(repeatedSteps / replayed).toBe(2)
   expect(await json(...trips, '--dry-run', '--resume', '--after-hook', 'resume')).toMatchObject({
     replayed,
     repeatedSteps: 0,
   })
-  const replayAll = async () => (await holdfast('dlq', '--queue', 'trips', '--replay')).stderr
-  expect(await replayAll()).toContain(`runs the finished steps of the job ${id} again`)
-  expect(await replayAll()).toBe('')
+  expect(await json(...trips, '--restart')).toMatchObject({ replayed, failed: 0 })
   expect(await hf.steps((await hf.explain(id))?.replayedAs?.id ?? '')).toEqual([])
   expect((await hf.explain(id))?.replayedAs).toMatchObject({ state: 'queued' })
 })

@@ -33,7 +33,7 @@ it('the CLI shows values only with --codec, and manages jobs without it', async 
   expect((await run('steps', id, '--json')).stdout).toContain('[encrypted]')
   for (const command of [['dlq'], ['explain', id], ['job', id, '--graph']]) expect((await run(...command)).code).toBe(0)
   expect((await run('replay', id, '--input', '1')).stderr).toContain('is encrypted; pass --codec')
-  expect((await run('replay', id)).code).toBe(0)
+  expect((await run('replay', id, '--restart')).code).toBe(0)
   const replayId = (await hf.list({ state: 'queued' })).jobs[0]?.id ?? ''
   expect((await run('cancel', replayId)).code).toBe(0)
   expect(await hf.get(replayId)).toMatchObject({ state: 'cancelled', input: 'secret' })
@@ -60,7 +60,7 @@ it('the dashboard shows encrypted values as such, and replays the job but does n
   expect(await request('/steps/1')).toMatchObject({ value: '[encrypted]' })
   expect(JSON.stringify(await request('/output'))).toContain('is encrypted')
   expect(JSON.stringify(await replay({ requestId: 'a', input: '[encrypted]' }))).toContain('cannot be edited')
-  const replayed = (await replay({ requestId: 'b' })) as { id: string }
+  const replayed = (await replay({ requestId: 'b', resume: false })) as { id: string }
   expect((await hf.get(replayed.id))?.input).toBe('secret')
 })
 

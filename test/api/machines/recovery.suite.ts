@@ -71,9 +71,7 @@ export function recoverySuite({ harness }: SuiteContext): void {
     mail.mockResolvedValue(undefined)
     for (const { id } of (await hf.list({ state: 'dlq' })).jobs) await hf.replay(id, options)
     expect([(await run()).value, texts.length]).toEqual(['reminded', count])
-    expect(
-      ['REPLAY_REPEATS_STEPS', 'RESUMED_STALE_RESULTS', 'STEPS_UNMATCHED'].flatMap((code) => withCode(code)),
-    ).toEqual([])
+    expect(['RESUMED_STALE_RESULTS', 'STEPS_UNMATCHED'].flatMap((code) => withCode(code))).toEqual([])
   })
 
   it('repeats the finished actions whose event or data the failed attempt has lost', async () => {

@@ -10,7 +10,6 @@ import { systemClock, systemTimers } from '#dist/src/core/clock.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { gate } from '../../support/event.ts'
 import { losingReplies } from '../../support/faulty-backend.ts'
-import { runFailedTrip } from '../../support/saga.ts'
 
 const PLATFORM = { clock: systemClock, timers: systemTimers, random: systemRandom }
 
@@ -23,23 +22,6 @@ async function connectWithLog(options: ConnectOptions = {}, wrap = (store: Backe
   onTestFinished(() => hf.close())
   return { hf, logged: (code: string) => lines.filter((line) => line.code === code) }
 }
-
-test.each(['the client', 'the HTTP API'])('%s warns when it resumes a job after its failure hook', async (caller) => {
-  const { hf, logged } = await connectWithLog()
-  const id = await runFailedTrip(hf)
-  const headers = { 'content-type': 'application/json', 'x-holdfast': '1', 'sec-fetch-site': 'same-origin' }
-  const replay = (resume: boolean) => {
-    if (caller === 'the client') return hf.replay(id, { resume })
-    const body = JSON.stringify({ requestId: `${resume}`, resume })
-    return hf.dashboard({ authorize: () => 'act' })(
-      new Request(`http://localhost/api/jobs/${id}/replay`, { method: 'POST', headers, body }),
-    )
-  }
-  await replay(false)
-  expect(logged('RESUMED_AFTER_HOOK')).toEqual([])
-  await replay(true)
-  expect(logged('RESUMED_AFTER_HOOK')).toMatchObject([{ job_id: id, hook: 'onDead' }])
-})
 
 test('warns when it resends an enqueue to a queue that does not retain completed jobs', async () => {
   let isLost = false

@@ -129,7 +129,7 @@ export function callbackSuite({ harness }: SuiteContext): void {
     expect(await finish(replay.id)).toBe(1)
   })
 
-  it.each([{}, { fromStep: 'submit' }, { fromStep: 'render' }])(
+  it.each([{ resume: false }, { fromStep: 'submit' }, { fromStep: 'render' }])(
     'gives a replay with %o its own URL',
     async (options) => {
       const hf = await harness().connect({ callbacks })

@@ -71,7 +71,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
     }
     for (const name of ['round:1', 'round:2']) await hf.signal(id, name)
     await deploy(hf, loop(1))
-    const replay = await hf.replay(id, { resume: true })
+    const replay = await hf.replay(id, { resume: true, afterHook: 'resume' })
     await deploy(hf, loop(-1))
     expect(await replay.result()).toEqual([false, false, false, false, false, true])
   })
@@ -166,7 +166,7 @@ export function patchedSuite({ harness }: SuiteContext): void {
     await deploy(hf, version(true))
     await expect(order.result()).rejects.toThrow("has since taken the job to 'charge'")
     expect(check).not.toHaveBeenCalled()
-    const replay = await hf.replay(order.id, { resume: true })
+    const replay = await hf.replay(order.id, { resume: true, afterHook: 'resume' })
     await deploy(hf, version(true))
     expect(await replay.result()).toBe('done')
   })

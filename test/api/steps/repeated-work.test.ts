@@ -1,5 +1,5 @@
-/** Tests the warnings about steps that repeat their work although nothing throws. */
-import { defineJob, handle, type JobContext, PermanentError } from 'holdfast'
+/** Tests the warning about steps that repeat their work although nothing throws. */
+import { defineJob, handle, type JobContext } from 'holdfast'
 import { expect, test } from 'vitest'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
@@ -13,7 +13,7 @@ async function runJob(run: (ctx: JobContext, runs: number) => Promise<unknown>) 
   await settle(Promise.all([enqueued, client.worker({ handlers: [handle(task, (_, ctx) => run(ctx, ++runs))] })]))
   const { id } = await enqueued
   await settle(client.result(id))
-  return { client, id, settle, warningsOf: (wanted: string) => warnings.filter(({ code }) => code === wanted) }
+  return { warningsOf: (wanted: string) => warnings.filter(({ code }) => code === wanted) }
 }
 
 test.each([
@@ -26,18 +26,4 @@ test.each([
     await ctx.sleep('pause', '10s')
   })
   expect(warningsOf('STEPS_UNMATCHED')).toMatchObject(expected)
-})
-
-test.each([
-  [{}, [{ steps: ['charge'] }]],
-  [{ resume: true }, []],
-  [{ resume: false }, []],
-  [{ fromStep: 'charge' }, []],
-])('REPLAY_REPEATS_STEPS for a failed job that is replayed with %o', async (options, expected) => {
-  const { client, id, settle, warningsOf } = await runJob(async (ctx) => {
-    await ctx.step('charge', () => undefined)
-    throw new PermanentError('failed')
-  })
-  await settle(client.replay(id, options))
-  expect(warningsOf('REPLAY_REPEATS_STEPS')).toMatchObject(expected)
 })

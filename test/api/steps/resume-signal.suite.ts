@@ -73,7 +73,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       expect(await job.result()).toBe('done')
     })
 
-    it.each([{}, { resume: true }, { fromStep: 'start', queue: 'other' }, { resume: true, once: true }])(
+    it.each([{ resume: false }, { resume: true }, { fromStep: 'start', queue: 'other' }, { resume: true, once: true }])(
       'keeps a signal for a replay with %o, and forwards a later one',
       async (options) => {
         const hf = await harness().connect()
@@ -144,7 +144,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(order, 1, { idempotencyKey: 'o1' })
       await run(hf, 0)
       expect(await latest()).toBe(id)
-      const second = await hf.replay(id, { queue: 'other' })
+      const second = await hf.replay(id, { queue: 'other', resume: false })
       await run(hf, 0)
       const third = await hf.replay(second.id, { resume: true })
       expect(await latest()).toBe(third.id)

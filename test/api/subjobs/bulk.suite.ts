@@ -96,7 +96,7 @@ export function bulkSuite({ harness }: SuiteContext): void {
         expect(await hf.replayMany({}, options)).toMatchObject({ done: 1, failed: 0 })
         await drain(hf, { handlers })
       }
-      for (const options of [{}, { reuseKeys: true }]) {
+      for (const options of [{ reuseKeys: false }, {}]) {
         await hf.replay(id, { resume: true, ...options })
         await drain(hf, { handlers })
       }

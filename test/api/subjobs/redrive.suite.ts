@@ -1,10 +1,9 @@
 /** `redrive`, with orders that are charged and then fail to ship. */
 // Guarantees: F22
-import { defineJob, type Holdfast, HoldfastError, handle, type JobContext, PermanentError, retry } from 'holdfast'
+import { defineJob, type Holdfast, handle, type JobContext, PermanentError, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { eventually } from '../../support/event.ts'
 import { failureOf } from '../../support/failure-of.ts'
-import { over } from '../../support/faulty-backend.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const alert = defineJob('alert')
@@ -160,35 +159,27 @@ export function redriveSuite({ harness }: SuiteContext): void {
       expect(await hf.redrive([])).toMatchObject({ total: 0 })
       expect(await hf.redrive(id, { dryRun: true })).toMatchObject({ done: 1, repeatedSteps: 0 })
       const job = await hf.get(id)
-      for (const jobs of [undefined, null, 7, [job], job, hf.get(id), new Map(), { state: 'dlq' }, { type: undefined }])
+      for (const jobs of [
+        undefined,
+        null,
+        7,
+        [job],
+        job,
+        hf.get(id),
+        new Map(),
+        { state: 'cancelled' },
+        { type: undefined },
+      ])
         expect(await failureOf(hf.redrive(jobs as never))).toMatchObject({ code: 'INVALID_ARGUMENT' })
       expect(await failureOf(hf.redrive(id, { resume: false } as never))).toMatchObject({ code: 'INVALID_ARGUMENT' })
       expect(await run()).toEqual([])
     })
 
-    it('says how to finish a graph that it has stored in part', async () => {
-      const { hf, run, failGraph } = await open()
-      const id = await failGraph()
-      const full = await harness().connect({
-        wrap: (backend) =>
-          over(backend, {
-            async call(type, request) {
-              if (type !== 'job.enqueue') return backend.call(type, request)
-              const jobs = request.jobs.filter(({ queue }) => queue !== 'later')
-              const reply = jobs.length > 0 && (await backend.call(type, { ...request, jobs }))
-              if (jobs.length === request.jobs.length) return reply
-              throw new HoldfastError('STORE_FULL', 'the store is full', { details: { outcome: 'none' } })
-            },
-          }),
-      })
-      const report = await full.redrive(id).then(
-        ({ errors }) => errors[0],
-        (error) => error,
-      )
-      expect(report).toMatchObject({ code: 'STORE_FULL', message: expect.stringContaining(`replay ${id} --children`) })
-      expect(await hf.redrive(id)).toMatchObject({ skipped: 1 })
-      await hf.replay(id, { children: true, once: true, resume: true, reuseKeys: true })
-      expect(await run()).toEqual(['ship parent', 'charge child', 'ship child'])
+    it('accepts the filter that lists dead letters', async () => {
+      const { hf, run, fail } = await open()
+      await fail(order, 'A')
+      expect(await hf.redrive({ state: 'dlq' })).toMatchObject({ total: 1, done: 1 })
+      expect(await run()).toEqual(['ship A'])
     })
   })
 

@@ -105,7 +105,7 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
       expect([await replay.result(), runs]).toEqual([4, 1])
     })
 
-    it('warns about a sub-job that was deleted, and about one whose hook may have undone its steps', async () => {
+    it('asks about a sub-job whose hook may have undone its steps, and warns about one that was deleted', async () => {
       const { warnings, logger } = recordWarnings()
       const hf = await harness().connect({ logger })
       const hooked = defineJob<number>('order', { onDead: defineJob('refund', { queue: 'hooks' }) })
@@ -115,15 +115,17 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(caller, null)
       await hf.runUntilEmpty(options)
       warnings.length = 0
-      await hf.replay(id, { resume: true })
+      await expect(hf.replay(id, { resume: true })).rejects.toMatchObject({ details: { field: 'afterHook' } })
+      await hf.replay(id, { resume: true, afterHook: 'resume' })
       for (const subJob of await subJobIds(hf, id)) await hf.remove(subJob)
       await hf.replay(id, { resume: true })
-      expect(warnings.map(({ code }) => code)).toEqual(['RESUMED_AFTER_HOOK', 'SUB_JOB_DELETED'])
+      expect(warnings.map(({ code }) => code)).toEqual(['SUB_JOB_DELETED'])
     })
 
     it.each([
       { isQuoted: true, replay: {}, expected: [] },
-      { isQuoted: false, replay: {}, expected: [['charge']] },
+      { isQuoted: false, replay: { afterHook: 'resume' as const }, expected: [] },
+      { isQuoted: false, replay: { afterHook: 'retry' as const }, expected: [['charge']] },
       { isQuoted: true, replay: { input: 2 }, expected: [['quote', 'charge']] },
     ])('reports $expected as stale (quoted: $isQuoted, options: $replay)', async ({ isQuoted, replay, expected }) => {
       const { warnings, logger } = recordWarnings()

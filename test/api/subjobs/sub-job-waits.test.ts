@@ -26,9 +26,10 @@ async function cancelCaller(options: { readonly detached?: true; readonly enqueu
 
 it('rejects a replay with resume while a detached sub-job is unfinished, and accepts it once that is cancelled', async () => {
   const { client, run, id } = await cancelCaller({ detached: true })
-  expect(await run(codeOf(client.replay(id, { resume: true })))).toBe('INVALID_STATE')
+  const resume = () => client.replay(id, { resume: true, afterHook: 'resume' })
+  expect(await run(codeOf(resume()))).toBe('INVALID_STATE')
   for (const job of (await run(client.list({ queue: 'parts' }))).jobs) await run(client.cancel(job.id))
-  expect((await run(client.replay(id, { resume: true }))).state).toBe('queued')
+  expect((await run(resume())).state).toBe('queued')
 })
 
 it('enqueues a hook although some sub-jobs never reach the store', async () => {

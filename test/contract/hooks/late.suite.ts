@@ -50,16 +50,17 @@ export function lateHookSuite({ harness }: SuiteContext): void {
     })
 
     it('runs a hook that was deployed during a sleep, even if the new schema rejects the input', async () => {
-      const { logger, withCode } = captureWarnings()
-      const hf = await harness().connect({ logger })
+      const hf = await harness().connect()
       const { id } = await hf.enqueue(oldCharge, 'text')
       await runHooks(hf, [handle(oldCharge, (_, ctx) => ctx.step('book', () => 1).then(() => ctx.sleep('nap', '1m')))])
       await harness().advance(2 * MINUTE)
       const strict = [handle(defineJob('charge', { input: z.number(), onDead: refund }), () => {})]
       expect(await runHooks(hf, strict)).toMatchObject([{ id, input: 'text', failure: { code: 'BAD_PAYLOAD' } }])
       expect((await hf.explain(id))?.hookJob).toMatchObject({ hook: 'onDead', type: 'refund', state: 'completed' })
-      const replay = await hf.replay(id, { resume: true })
-      expect(withCode('RESUMED_AFTER_HOOK')).toMatchObject([{ job_id: id }])
+      await expect(hf.replay(id, { resume: true })).rejects.toMatchObject({
+        details: { field: 'afterHook', jobId: id },
+      })
+      const replay = await hf.replay(id, { resume: true, afterHook: 'resume', reuseKeys: false })
       expect(await runHooks(hf, strict)).toMatchObject([{ id: replay.id }])
     })
 

@@ -37,7 +37,7 @@ export function replayedSuite({ harness }: SuiteContext): void {
     it('counts each once, through further failures and deletions', async () => {
       const { hf, ids } = await threeDead()
       await expectCounts(hf, { open: 3, replayed: 0 })
-      const moved = await hf.replay(ids[0], { queue: 'other' })
+      const moved = await hf.replay(ids[0], { queue: 'other', resume: false })
       expect((await hf.explain(ids[0]))?.replayedAs?.id).toBe(moved.id)
       await hf.remove(moved.id)
       expect((await hf.get(ids[0]))?.replayed).toBe(true)
@@ -90,7 +90,8 @@ export function replayedSuite({ harness }: SuiteContext): void {
       await hf.replay(parent.id, { children: true })
       await hf.runUntilEmpty({ handlers: [handle(caller, () => 1), failing] })
       await expectCounts(hf, { open: 1, replayed: 0 })
-      await hf.replay(parent.id, { children: true })
+      await expect(hf.replay(parent.id, { children: true })).rejects.toMatchObject({ details: { field: 'resume' } })
+      await hf.replay(parent.id, { children: true, resume: false })
       await expectCounts(hf, { open: 0, replayed: 1 })
     })
 

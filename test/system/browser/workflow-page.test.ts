@@ -57,7 +57,7 @@ test('names both choices after a failure hook, and warns before a replay skips s
   expect((await hf.stats('trips')).total).toBe(1)
   const request = page.waitForRequest('**/replay')
   await press('Skip completed steps')
-  expect((await request).postDataJSON()).toMatchObject({ resume: true, reuseKeys: true })
+  expect((await request).postDataJSON()).toMatchObject({ resume: true, afterHook: 'resume' })
   await page.getByText('Copied from the original job').waitFor()
 })
 

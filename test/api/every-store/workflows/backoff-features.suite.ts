@@ -238,7 +238,7 @@ export function backoffFeaturesSuite({ harness }: SuiteContext): void {
       expect((await hf.stats()).counts.completed).toBe(1)
     })
 
-    it.each<ReplayOptions>([{}, { resume: true }, { fromStep: 'charge' }])(
+    it.each<ReplayOptions>([{ resume: false }, { resume: true }, { fromStep: 'charge' }])(
       'gives its failed step new tries in a replay with %j',
       async (options) => {
         const { hf, job, finish, tries } = await deadLetter()

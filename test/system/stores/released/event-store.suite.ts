@@ -56,7 +56,7 @@ export const describeEvents = sceneSuite<Saved>('events', (fixture, { ids, event
   test('finished jobs keep their idempotency keys, and can be replayed', async () => {
     const again = await hf.enqueue('record', 'again', { queue: 'records', idempotencyKey: 'completed' })
     expect(again).toMatchObject({ id: ids['completed record'], deduplicated: true })
-    const replay = await hf.replay(ids['failed record'])
+    const replay = await hf.replay(ids['failed record'], { resume: false })
     await work('records')
     expect(await hf.get(replay.id)).toMatchObject({ state: 'dlq', input: 'failed'.padEnd(300, '.') })
   })

@@ -77,7 +77,7 @@ test.each(seeds(1))('loses no value and leaves no key (seed %i)', async (seed) =
     await save((await hf.enqueue('every-value', input)).id, input)
     if (job?.state === 'dlq' && !isRemoval) {
       saved.set(id, [{ ...job, replayed: true }, ...details])
-      await save((await hf.replay(id)).id, job.input)
+      await save((await hf.replay(id, { resume: false })).id, job.input)
     }
     if (isRemoval && saved.delete(id)) await hf.remove(id)
   }

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { auditBucket, listBuckets } from '#dist/src/backends/redis/archive/buckets.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
+import { FailedOrders } from '../../../../support/order-recovery.ts'
 import { checkedHealth } from '../../../../support/health.ts'
 import {
   archiveAll,
@@ -306,4 +307,11 @@ describe('a nearly full server', () => {
     await hf.maintain()
     expect((await hf.stats()).total).toBe(1_300)
   })
+})
+
+test('failed orders are recovered from the archive', async () => {
+  const { hf, backend } = await open()
+  const orders = await new FailedOrders().fail(hf)
+  expect(await archiveAll(backend)).toBeGreaterThanOrEqual(Object.keys(orders.ids).length)
+  await orders.recover(hf)
 })

@@ -140,7 +140,8 @@ function changeOf(random: SeededRandom, ids: readonly string[]): (side: Side) =>
     },
     async ({ hf, replayIds }) => {
       const found = await hf.get(id)
-      if (found?.state === 'dlq' && !found.replayed) replayIds.push(fieldOf((await hf.replay(id)).id))
+      if (found?.state === 'dlq' && !found.replayed)
+        replayIds.push(fieldOf((await hf.replay(id, { resume: false })).id))
     },
     ({ session }) => archiveJobs({ session, queue: 'default' }, [fieldOf(id)]),
   ]
