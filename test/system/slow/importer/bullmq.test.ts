@@ -383,6 +383,24 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     }
   })
 
+  it('imports nothing without the codec of a live worker of the queue', async () => {
+    const mail = app.queue(prefix, 'mail')
+    await mail.add('step', { to: 'ada' })
+    const keyed = await connect(url, { codec: encryption({ current: 'a', keys: { a: Buffer.alloc(32, 1) } }) })
+    try {
+      await keyed.worker({ handlers: [handle(defineJob('step', { queue: 'mail' }), () => null)] })
+      await eventually(async () => (await hf.workers()).length > 0, 'the heartbeat')
+      expect(await runInProcess(command('--move'))).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining('--codec'),
+      })
+      expect([await mail.count(), (await hf.list()).jobs]).toEqual([1, []])
+      expect((await runInProcess(command('--dry-run'))).code).toBe(0)
+    } finally {
+      await keyed.close()
+    }
+  })
+
   it('explains bad input without the password, and creates no store', async () => {
     await app.queue(prefix, 'work').add('step', {})
     const file = join(folder, 'never.db')
