@@ -91,9 +91,9 @@ export interface ConnectOptions {
   /** Hooks for every job that this client enqueues, and around every attempt of its workers. The first is outermost. */
   readonly middleware?: readonly Middleware[] | Unset
   /**
-   * Transforms inputs, outputs, errors, progress, live output, step results, signals, stream events and schedule inputs
-   * before they are stored. Pass `encryption()` from `holdfast/encryption` to encrypt them. Metadata, keys, error codes
-   * and log lines below `warn` are not covered.
+   * Transforms inputs, outputs, errors, log lines, progress, live output, step results, signals, stream events and
+   * schedule inputs before they are stored. Pass `encryption()` from `holdfast/encryption` to encrypt them. Metadata,
+   * keys and error codes are not covered.
    */
   readonly codec?: Codec | Unset
   /**

@@ -88,7 +88,7 @@ async function failAndReplay(hf: Holdfast, secret: Secret): Promise<void> {
   })
   await hf.runUntilEmpty({ handlers: [failing] })
   expect(await runHooks(hf)).toMatchObject([{ input: secret('hook') }])
-  const replay = await hf.replay(id, { resume: true, input: secret('replay'), queue: 'unserved' })
+  const replay = await hf.replay(id, { resume: true, afterHook: 'resume', input: secret('replay'), queue: 'unserved' })
   expect((await hf.get(replay.id))?.input).toBe(secret('replay'))
   expect(await hf.steps(replay.id)).toMatchObject([{ value: secret('inherited step') }])
 }
