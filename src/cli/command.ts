@@ -2,8 +2,6 @@
 
 import { userInfo } from 'node:os'
 import { resolve } from 'node:path'
-import { clientInternals } from '../client/client-internals.ts'
-import { PlainValueGuard } from '../client/codec/plain-value-guard.ts'
 import { type ConnectOptions, connect, type Holdfast, HoldfastError, isHoldfastError, type JobId } from '../index.ts'
 import { type ArgumentRule, defined, nameFlag, type ParsedArguments, textFlag, UsageError } from './input/arguments.ts'
 import { findJob } from './input/find-job.ts'
@@ -114,9 +112,6 @@ async function createStore(context: CommandContext, url: string, options?: Conne
 /** Adds the store URL to the message, because a missing job is usually in another store. */
 const withStoreUrl = (cause: HoldfastError, url: string): HoldfastError =>
   new HoldfastError(cause.code, `${cause.message} (store: ${url})`, { details: cause.details, cause })
-
-/** A command asks the guard before it stores a new value. Copies of stored values need no check. */
-export const plainValues = (store: Holdfast): PlainValueGuard => new PlainValueGuard(clientInternals(store).engine)
 
 /** Like `withStore`, for a command whose first argument is a job ID. */
 export const withJob = <T>(context: CommandContext, work: (store: Holdfast, id: JobId) => Promise<T>): Promise<T> =>

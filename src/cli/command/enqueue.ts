@@ -1,8 +1,9 @@
 /** `holdfast enqueue TYPE JSON` enqueues one job, and `holdfast enqueue TYPE --jsonl FILE` one for each line. */
 
+import { plainValues } from '../../client/codec/plain-value-guard.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import type { EnqueueOptions, Holdfast, JobHandle } from '../../index.ts'
-import { type Command, type CommandContext, plainValues, withStore } from '../command.ts'
+import { type Command, type CommandContext, withStore } from '../command.ts'
 import {
   defined,
   durationFlag,

@@ -1,6 +1,7 @@
 /** The `event` command, which sends an event by its business key. */
+import { plainValues } from '../../client/codec/plain-value-guard.ts'
 import { defineEvent } from '../../index.ts'
-import { type Command, plainValues, withStore } from '../command.ts'
+import { type Command, withStore } from '../command.ts'
 import { defined, durationFlag } from '../input/arguments.ts'
 import { readJson, requireUtf8Arguments } from '../input/job-input.ts'
 import { revive } from '../input/json.ts'

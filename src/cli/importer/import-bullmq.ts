@@ -1,11 +1,11 @@
 /** Imports BullMQ queues into a store. This is the entry point that `holdfast import bullmq` loads on demand. */
 import type { Holdfast } from '../../client/client.ts'
 import { clientInternals } from '../../client/client-internals.ts'
+import { plainValues } from '../../client/codec/plain-value-guard.ts'
 import { HoldfastError, invalidArgument, isHoldfastError } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import { withoutBraces } from '../../core/options/hash-tag.ts'
 import { parseTimeZone } from '../../rules/schedules/cron.ts'
-import { plainValues } from '../command.ts'
 import { type BullmqPackage, loadBullmq } from './bullmq-package.ts'
 import { importJobs } from './import-jobs.ts'
 import { type Finding, QueueFindings, type QueueReport, SKIP_REASONS } from './import-report.ts'

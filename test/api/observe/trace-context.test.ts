@@ -60,7 +60,7 @@ it('passes baggage to the handler, its steps, retries, replays and the jobs that
   expect([...seen].sort()).toEqual([...expected, 'unrelated: null'])
 
   seen.clear()
-  await asTenant('operator', () => hf.replay(id))
+  await asTenant('operator', () => hf.replay(id, { resume: false }))
   await hf.runUntilEmpty({ handlers, concurrency: 1 })
   expect([...seen].sort()).toEqual(expected)
 })
