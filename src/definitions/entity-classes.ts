@@ -1,6 +1,9 @@
 /** Applies the `classes` option to the states, messages and replies of an entity. Without it, no value is traversed. */
+
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type ListedClass, markInstance, restoreInstance } from '../core/values/classes.ts'
+import { lostClassProblem } from '../core/values/lost-class.ts'
+import { convertIntactParts } from '../core/values/lost-parts.ts'
 import { escapeKeys, mapObjects, type Replace, unescapeKeys } from '../core/values/map-objects.ts'
 
 export interface HasClasses {
@@ -14,14 +17,19 @@ const converter =
     if (classes === undefined) return value
     // The values of a machine have further markers, and the machine escapes their keys itself.
     const convertOther = 'machine' in entity ? undefined : convertKeys
-    return mapObjects(
-      value,
-      (object, map) => convertInstance(classes, object, map) ?? convertOther?.(object, map),
-    ) as Value
+    const replace: Replace = (object, map) => convertInstance(classes, object, map) ?? convertOther?.(object, map)
+    return convertIntactParts(value, (intact) => mapObjects(intact, replace)) as Value
   }
 
 /** Throws INVALID_PAYLOAD for an instance that could not be restored. */
 export const markClasses = converter(markInstance, escapeKeys)
+
+/** Leaves an unlisted subclass of Map, Set or Array in place, so that the caller can still reject it. */
+export const markState = converter(
+  (classes, object, map) =>
+    markInstance(classes, object, map) ?? (lostClassProblem(object) === null ? undefined : object),
+  escapeKeys,
+)
 
 /** Throws ENTITY_MISMATCH. */
 export const restoreClasses = converter(restoreInstance, unescapeKeys)

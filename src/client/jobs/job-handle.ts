@@ -40,6 +40,7 @@ export interface JobHandle<Output = unknown> {
    * Rejects with JOB_DEAD or JOB_CANCELLED if the job did not complete, and `details.failure` then contains the
    * failure. Rejects with RESULT_TIMEOUT if the timeout passes, and `details.state` then contains the job's state.
    * Rejects with RESULT_NOT_KEPT if the output was not retained, and with JOB_NOT_FOUND if the job does not exist.
+   * Reading a part of the output that could not be stored, such as a promise, throws RESULT_NOT_KEPT.
    * The error has the stack of this call, `details.jobId`, and `details.jobType` if the client knows the type.
    *
    * For a job from `enqueueTx()`, `result()` also waits for the commit, so do not await it inside the transaction. If

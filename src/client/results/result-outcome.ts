@@ -1,5 +1,5 @@
 /** Converts a finished job, or a timeout, into the value or error of `result()`. */
-import { decodeValue } from '../../backends/codec.ts'
+import { decodeOutput } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import type { Failure, JobId, JobState } from '../../core/job.ts'
@@ -11,7 +11,7 @@ export function outputOrThrow(job: StoredJob): unknown {
   switch (state) {
     case 'completed':
       if (job.output === null) throw outputMissing(job)
-      return decodeValue(job.output)
+      return decodeOutput(job.output, `the job ${jobId}`)
     case 'cancelled':
       throw new HoldfastError('JOB_CANCELLED', `the job was cancelled${cancelReason(failure)}`, {
         details: { jobId, failure },

@@ -20,13 +20,13 @@ const MEASURED_BYTES_MAX = 2 * 1024 * 1024
 
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/
 
-/** Receives each error, class instance or object with `toJSON` that is replaced with its data. */
-export type OnInstance = (instance: object) => void
+/** A further rule for objects other than plain data. Returns the problem, or null. */
+export type ObjectRule = (object: object) => string | null
 
 /** Turns the path of a container into the path of one of its parts. */
 type PathStep = (path: string) => string
 
-const toProperty =
+export const toProperty =
   (key: string | number): PathStep =>
   (path) =>
     IDENTIFIER.test(String(key)) ? `${path}.${key}` : `${path}[${JSON.stringify(key)}]`
@@ -67,7 +67,7 @@ export class Inspection {
   constructor(
     private readonly root: string,
     private readonly limitBytes: number,
-    private readonly onInstance?: OnInstance,
+    private readonly rule?: ObjectRule,
   ) {
     this.charactersMax = Math.max(limitBytes, Math.min(limitBytes * 2, MEASURED_BYTES_MAX))
     this.elementsLeft = elementsMax(limitBytes)
@@ -165,8 +165,11 @@ export class Inspection {
   protected visitObject(value: object, depth: number, key: string | number): unknown {
     if (depth >= VALUE_DEPTH_MAX) this.reject(`nested deeper than ${VALUE_DEPTH_MAX} levels, or refers to itself`)
     if (depth > 0) this.countElements(1)
-    if (Array.isArray(value)) return this.visitArray(value, depth)
-    if (isPlainData(value)) return this.visitPlain(value, depth)
+    const isArray = Array.isArray(value)
+    if (!isArray && isPlainData(value)) return this.visitPlain(value, depth)
+    const problem = this.rule?.(value) ?? null
+    if (problem !== null) this.reject(problem)
+    if (isArray) return this.visitArray(value, depth)
     // Use `util.types` rather than `instanceof`: objects from another realm, such as a test VM, have other classes.
     if (types.isDate(value)) {
       if (Number.isNaN(value.getTime())) this.reject('an invalid Date cannot be serialized')
@@ -253,7 +256,6 @@ export class Inspection {
     const error = errorData(value)
     const data = error === null ? objectDataOf(value, key) : { properties: error }
     if ('problem' in data) this.reject(data.problem)
-    this.onInstance?.(value)
     // A replacement counts as a level, so that an endless chain of `toJSON` calls reaches the depth limit.
     return 'properties' in data ? this.visitPlain(data.properties, depth) : this.visit(data.replacement, depth + 1, key)
   }

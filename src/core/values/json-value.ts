@@ -5,6 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { EncryptedValue } from './codec.ts'
+import { withLostMarks } from './lost-parts.ts'
 
 /** The dashboard and the CLI show the size of a larger value, and offer it as a download. */
 export const DISPLAY_BYTES_MAX = 256 * 1024
@@ -16,7 +17,7 @@ const escapeUnit = (unit: string): string => `\\u${unit.charCodeAt(0).toString(1
 /**
  * Serializes any job value as JSON. Types that JSON lacks are tagged: `$bigint`, `$bytes` (base64), `$number` (`NaN`,
  * `Infinity`, `-Infinity`), or the class name in lower case, such as `$map` or `$float32array`. Dates become ISO
- * strings, and `undefined` is omitted.
+ * strings, and `undefined` is omitted. A lost part of an output is shown as its mark.
  */
 export function toJson(value: unknown, indent?: number): string {
   const text = JSON.stringify(jsonable(value), null, indent) ?? 'null'
@@ -24,7 +25,8 @@ export function toJson(value: unknown, indent?: number): string {
 }
 
 /** Like `toJson`, but returns plain data instead of text. Dates are left unchanged. */
-export function jsonable(value: unknown): unknown {
+export function jsonable(given: unknown): unknown {
+  const value = withLostMarks(given)
   if (typeof value === 'bigint') return { $bigint: String(value) }
   if (typeof value === 'number') return Number.isFinite(value) ? value : { $number: String(value) }
   if (typeof value !== 'object' || value === null || value instanceof Date) return value

@@ -42,10 +42,9 @@ export function objectDataOf(value: object, key: string | number): ObjectData {
 }
 
 function propertiesOf(value: object): ObjectData {
-  if (isStream(value)) return unstorable(value, 'read its content first')
+  if (isStream(value) || Symbol.asyncIterator in value) return unstorable(value, 'read its content first')
   const entries = Object.entries(value).filter(([, item]) => typeof item !== 'function')
-  const isBuiltIn = Object.prototype.toString.call(value) !== '[object Object]'
-  if (isBuiltIn || hasSymbolKeys(value) || (entries.length === 0 && mayHideData(value)))
+  if (isBuiltIn(value) || hasSymbolKeys(value) || (entries.length === 0 && mayHideData(value)))
     return unstorable(value, 'its data is not in enumerable properties. Pass plain data, or add a toJSON method')
   const defined = entries.filter(([, item]) => item !== undefined)
   if (losesPrivateData(value, defined.length > 0))
@@ -53,20 +52,25 @@ function propertiesOf(value: object): ObjectData {
   return { properties: Object.fromEntries(defined) }
 }
 
-/** Whether the getters and the methods of a class, including inherited ones, use a private field. */
+export const isBuiltIn = (value: object): boolean => Object.prototype.toString.call(value) !== '[object Object]'
+
+/** The getters of a class that use a private field, and whether a method does. Inherited members count too. */
 interface PrivateAccess {
-  readonly inGetter: boolean
+  readonly getters: readonly string[]
   readonly inMethod: boolean
 }
 
-const NO_ACCESS: PrivateAccess = { inGetter: false, inMethod: false }
+const NO_ACCESS: PrivateAccess = { getters: [], inMethod: false }
 const accessByPrototype = new WeakMap<object, PrivateAccess>()
 
 /** A private field counts as data if a getter exposes it, or if the instance has no other data. */
 export function losesPrivateData(value: object, hasPublicData: boolean): boolean {
-  const { inGetter, inMethod } = privateAccessOf(Object.getPrototypeOf(value))
-  return inGetter || (inMethod && !hasPublicData)
+  const { getters, inMethod } = privateAccessOf(Object.getPrototypeOf(value))
+  return getters.length > 0 || (inMethod && !hasPublicData)
 }
+
+export const privateGettersOf = (value: object): readonly string[] =>
+  privateAccessOf(Object.getPrototypeOf(value)).getters
 
 /** Reflection does not list private fields, so only the source text shows them. Calls of private methods are skipped. */
 const usesPrivateField = (member: unknown): boolean =>
@@ -77,23 +81,24 @@ function privateAccessOf(prototype: object | null): PrivateAccess {
   const known = accessByPrototype.get(prototype)
   if (known !== undefined) return known
   const inherited = privateAccessOf(Object.getPrototypeOf(prototype))
-  const members = Object.values(Object.getOwnPropertyDescriptors(prototype))
+  const members = Object.entries(Object.getOwnPropertyDescriptors(prototype))
   const access = {
-    inGetter: inherited.inGetter || members.some(({ get }) => usesPrivateField(get)),
-    inMethod: inherited.inMethod || members.some(({ value }) => usesPrivateField(value)),
+    getters: [...inherited.getters, ...members.flatMap(([name, { get }]) => (usesPrivateField(get) ? name : []))],
+    inMethod: inherited.inMethod || members.some(([, { value }]) => usesPrivateField(value)),
   }
   accessByPrototype.set(prototype, access)
   return access
 }
 
-function isStream(value: object): boolean {
+/** True for a Node stream or an iterator, whose properties are not its content. */
+export function isStream(value: object): boolean {
   const { pipe, next, [Symbol.iterator]: iterate, [Symbol.asyncIterator]: iterateAsync } = value as Members
-  const isIterator = typeof next === 'function' && typeof iterate === 'function'
-  return isIterator || typeof iterateAsync === 'function' || (typeof pipe === 'function' && 'emit' in value)
+  const isIterator = typeof next === 'function' && typeof (iterate ?? iterateAsync) === 'function'
+  return isIterator || (typeof pipe === 'function' && 'emit' in value)
 }
 
 /** A closure or a WeakMap can hold data too, which only a method or getter can expose. An empty DTO has neither. */
-function mayHideData(value: object): boolean {
+export function mayHideData(value: object): boolean {
   let each: object | null = value
   for (; each !== null && Object.getPrototypeOf(each) !== null; each = Object.getPrototypeOf(each))
     if (Object.getOwnPropertyNames(each).some((name) => name !== 'constructor')) return true

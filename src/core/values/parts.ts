@@ -141,7 +141,7 @@ export class PartSplitter {
     const items: Part[] = []
     let [size, height] = [this.#partSize, 1]
     for (const index of list.keys()) {
-      const item = this.split(this.rules.read(list, String(index)), '', depth)
+      const item = this.#attempt(() => this.split(this.rules.read(list, String(index)), '', depth))
       items.push(item)
       size += item.size
       height = Math.max(height, item.height + 1)

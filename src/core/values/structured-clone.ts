@@ -2,13 +2,14 @@
  * Preserves Buffers and URLs in messages between threads and processes. Structured clone would turn a Buffer into a
  * Uint8Array and a URL into `{}`, so each is sent as a placeholder: an array that starts with a String object, which no
  * valid payload can contain. A value that contains placeholders is wrapped in the same way, so that the receiver does not
- * have to copy or traverse any other value.
+ * have to copy or traverse any other value. An output with lost parts is a placeholder too, which keeps its guards.
  */
 
 import { types } from 'node:util'
+import { guardLostParts, sourceOfGuarded, withLostMarks } from './lost-parts.ts'
 import { isPlainObject } from './type-checks.ts'
 
-type Tag = 'value' | 'buffer' | 'url'
+type Tag = 'value' | 'buffer' | 'url' | 'guarded'
 export type Placeholder = readonly [tag: object, content: unknown]
 
 const tagged = (tag: Tag, content: unknown): Placeholder => [Object(tag) as object, content]
@@ -22,6 +23,8 @@ export function placeholderFor(value: object): Placeholder | null {
 
 /** Sending copies the bytes anyway, so a Buffer that has its memory to itself needs no copy before that. */
 function uncopiedPlaceholderFor(value: object, memory?: ArrayBuffer[]): Placeholder | null {
+  const source = sourceOfGuarded(value)
+  if (source !== undefined) return tagged('guarded', [toCloneable(withLostMarks(value)), source])
   const ownsMemory =
     Buffer.isBuffer(value) && types.isArrayBuffer(value.buffer) && value.length === value.buffer.byteLength
   if (!ownsMemory || value.length === 0) return placeholderFor(value)
@@ -41,6 +44,10 @@ function restorePlaceholder(value: object): unknown {
   if (placeholder === null) return null
   const [tag, content] = placeholder
   if (String(tag) === 'url') return new URL(content as string)
+  if (String(tag) === 'guarded') {
+    const [output, source] = content as readonly [unknown, string]
+    return guardLostParts(fromCloneable(output), source)
+  }
   const bytes = content as Uint8Array
   // Bytes from another process are an unaligned view of the whole message.
   return Buffer.from((bytes.length === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes)).buffer)

@@ -9,6 +9,7 @@ import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
 import { eventSignal } from '../../core/event-names.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
 import { createLogger } from '../../core/telemetry.ts'
+import { withLostMarks } from '../../core/values/lost-parts.ts'
 import type { UnlimitedCode } from '../../core/warning-codes.ts'
 import type { AppContext } from '../../definitions/app-context.ts'
 import type { ReplyOf } from '../../definitions/entity.ts'
@@ -122,7 +123,7 @@ async function rehearseJob(job: RehearsedJob, options: RehearseOptions<unknown>)
   for (const [field, value] of Object.entries({ output: crashResult.output, ...readChanges() })) {
     const original: unknown = Reflect.get(baseline, field)
     const subject = field === 'output' ? 'the output' : `the value of ${field}`
-    if (!isDeepStrictEqual(value, original))
+    if (!isDeepStrictEqual(withLostMarks(value), withLostMarks(original)))
       throw mismatchError(`${subject} is ${inspect(value)} instead of ${inspect(original)}; ${advice}`)
   }
   const { crash: _crash, ...withoutCrash } = options

@@ -56,7 +56,7 @@ export class ActorTree implements ActorNumbers {
   readonly #restoring = new Map<object | undefined, StoredChild>()
 
   constructor(
-    private readonly definition: MachineDefinition,
+    readonly definition: MachineDefinition,
     private readonly key: string,
     private readonly options: TreeOptions = {},
   ) {
@@ -128,11 +128,12 @@ export class ActorTree implements ActorNumbers {
 
   #persistActor(actor: AnyActorRef, included: Set<AnyActorRef>): StoredSnapshot {
     included.add(actor)
-    if (!isMachine(logicOf(actor))) return this.values.mark(withoutUndefined(actor.getPersistedSnapshot())) as never
+    if (!isMachine(logicOf(actor)))
+      return this.values.markSnapshot(withoutUndefined(actor.getPersistedSnapshot())) as never
     const { status, value, context, output, error, historyValue }: AnyMachineSnapshot = actor.getSnapshot()
     const history = Object.entries<readonly AnyStateNode[]>(historyValue)
     return {
-      ...this.values.mark(withoutUndefined({ status, value, context, output, error })),
+      ...this.values.markSnapshot(withoutUndefined({ status, value, context, output, error })),
       historyValue: Object.fromEntries(history.map(([key, states]) => [key, states.map(({ id }) => ({ id }))])),
       children: this.#persistChildren(actor, included),
     }

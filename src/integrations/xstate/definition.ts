@@ -5,12 +5,18 @@ import { invalidArgument } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
 import type { Method } from '../../core/options/method.ts'
 import type { Unset } from '../../core/options/unset.ts'
-import { defineEntity, type EntityDefinition, type EntityOptions, parseFunction } from '../../definitions/entity.ts'
-import type { ChartSource, MachineChart } from '../../rules/entities/machine-chart.ts'
+import {
+  defineEntity,
+  type EntityDefinition,
+  type EntityOptions,
+  HAS_EVENT,
+  parseFunction,
+} from '../../definitions/entity.ts'
+import { type ChartSource, isSendable, type MachineChart } from '../../rules/entities/machine-chart.ts'
 import type { StoredSnapshot } from '../../rules/entities/machine-state.ts'
 import { chartOf } from './chart.ts'
 import type { ContextOf, EventOf, MachineLike } from './portable-types.ts'
-import { isMachine } from './structure.ts'
+import { hasEvent, isMachine } from './structure.ts'
 import type { ErrorClass } from './values.ts'
 import { requireSupportedVersion } from './version.ts'
 
@@ -32,7 +38,7 @@ export interface MachineOptions<Context = unknown>
         ) => StoredSnapshot<Context> | Promise<StoredSnapshot<Context>>
       >
     | Unset
-  /** The error classes that the machine tests with `instanceof`. Other errors are restored as a plain `Error`. */
+  /** The error classes to restore. Any other error is a plain `Error`, until a guard or action tests it with `instanceof`. */
   readonly errors?: readonly ErrorClass[] | Unset
 }
 
@@ -82,6 +88,7 @@ export function defineMachine(name: string, machine: unknown, options: MachineOp
     machine,
     migrateSnapshot: migrate === undefined ? null : parseFunction(migrate, 'migrate', '(snapshot) => snapshot'),
     errors: [...errors],
+    [HAS_EVENT]: (type: string) => isSendable(type) && hasEvent(machine, type),
     // `handleMachine` copies the definition with another machine, which may have more child machines.
     toChart(this: MachineDefinition): MachineChart {
       return chartOf(this.machine)

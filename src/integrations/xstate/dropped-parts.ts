@@ -2,8 +2,10 @@
  * The parts of a promise's result that could not be stored. A dropped property becomes a getter that throws. A dropped
  * list item or whole result becomes a placeholder that can be assigned, and throws when it is used.
  */
+
 import { HoldfastError } from '../../core/errors.ts'
 import { httpFieldsOf, isHeaders } from '../../core/values/http-objects.ts'
+import { unreadableObject } from '../../core/values/lost-parts.ts'
 import type { Replace } from '../../core/values/map-objects.ts'
 import { joinList, type Part } from '../../core/values/parts.ts'
 
@@ -41,13 +43,7 @@ function throwDropped(note: string): never {
 }
 
 function toPlaceholder(note: string): object {
-  // `await` and type checks read these members of any value.
-  const isProbe = (key: string | symbol): boolean =>
-    typeof key === 'symbol' ? key !== Symbol.iterator : key === 'then' || key === 'constructor'
-  const placeholder = new Proxy(
-    {},
-    { get: (target, key) => (isProbe(key) ? Reflect.get(target, key) : throwDropped(note)) },
-  )
+  const placeholder = unreadableObject(() => throwDropped(note))
   noteByPlaceholder.set(placeholder, note)
   return placeholder
 }

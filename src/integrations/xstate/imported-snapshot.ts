@@ -44,7 +44,7 @@ function convert(tree: ActorTree, persisted: unknown, outer: Scope, isRoot = fal
       )
     return tree.actorOf(scope(value.id) ?? ++tree.lastNumber, value.id)
   })
-  const marked = tree.values.mark(linked) as StoredSnapshot
+  const marked = tree.values.markSnapshot(linked as StoredSnapshot)
   if (!('value' in data)) return marked
   const converted = [...numbers].map(([id, number]): [string, StoredChild] => {
     const { src, snapshot, systemId, syncSnapshot } = Object(children[id])

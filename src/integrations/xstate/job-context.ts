@@ -57,7 +57,7 @@ export function fromJob<Input, Output>(
     const { code, name, message } = result.reason
     // The job has completed. An error that its handler threw would have a name.
     if (code === 'RESULT_NOT_KEPT' && name === undefined) return droppedValue('output', message) as Output
-    throw values.toError(result.reason, name)
+    throw values.toError(result.reason, [name])
   })
   jobTypes.set(logic.config as object, job.type)
   return logic

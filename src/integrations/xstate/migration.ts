@@ -2,9 +2,11 @@
  * Fits a stored state to the deployed machine. XState derives the ids of timers and invocations from the id of their
  * state, so those of a renamed state must get their new ids. Otherwise the machine would ignore them and wait forever.
  */
+
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { decodeValue, encodeValue } from '../../backends/codec.ts'
 import { toFailure } from '../../core/failure.ts'
+import { lostClassProblem } from '../../core/values/lost-class.ts'
 import { markClasses, restoreClasses } from '../../definitions/entity-classes.ts'
 import {
   type Declaration,
@@ -29,11 +31,13 @@ export interface Addition extends Declaration {
   readonly actor: number
 }
 
+type Removal = Omit<Addition, 'actor'>
+
 export interface FittedState {
   readonly state: MachineState
   readonly additions: readonly Addition[]
-  /** The pending timers and running invocations that the machine no longer declares. */
-  readonly removals: readonly Declaration[]
+  /** The pending timers and running invocations that the machine does not declare, unless `migrate` has run. */
+  readonly removals: readonly Removal[]
   /** The numbers of the machines that have a newly active state with an `always` transition. */
   readonly movedActors: readonly number[]
 }
@@ -56,9 +60,11 @@ export async function fitState(definition: MachineDefinition, state: MachineStat
   }
   try {
     const copy = decodeValue(encodeValue(state.snapshot, 'snapshot', Number.POSITIVE_INFINITY)) as StoredSnapshot
-    return new Fitting(definition, state).apply(
-      markClasses(definition, await migrate(restoreClasses(definition, copy), state.version)),
-    )
+    const migrated = await migrate(restoreClasses(definition, copy), state.version)
+    const fitted = new Fitting(definition, state).apply(markClasses(definition, migrated))
+    // Otherwise every event of the instance would be dead-lettered for the fault of `migrate`.
+    encodeValue(fitted.state.snapshot.context, 'context', Number.POSITIVE_INFINITY, lostClassProblem)
+    return { ...fitted, removals: [] }
   } catch (cause) {
     const problem = `failed to migrate a snapshot of version ${state.version}: ${toFailure(cause).message}. Fix migrate`
     throw mismatchError(definition, problem, cause)
@@ -164,7 +170,7 @@ class Fitting {
   #timers: readonly MachineTimer[]
   #lastNumber: number
   readonly #additions: Addition[] = []
-  readonly #removals: Declaration[] = []
+  readonly #removals: Removal[] = []
   readonly #movedActors: number[] = []
 
   constructor(
@@ -243,7 +249,7 @@ class Fitting {
       if (declaration === undefined) return timer
       const successor = successors.get(declaration)
       if (successor === undefined) {
-        this.#removals.push(declaration)
+        this.#removals.push({ ...declaration, kind: 'after' })
         return []
       }
       const { id } = successor
@@ -281,7 +287,7 @@ class Fitting {
       const successor = successors.get(declaration)
       if (successor === undefined && child.snapshot.status === 'active') {
         requireNoRestart(declaration, added, comparison)
-        this.#removals.push(declaration)
+        this.#removals.push({ ...declaration, kind: 'invoke' })
       }
       return successor === undefined ? [] : [[successor.id, continueChild(child, declaration, successor, comparison)]]
     })

@@ -1,6 +1,8 @@
 /** Reads the structure of a machine: its states, its actors, and the timers that a state declares. */
+
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, AnyStateNode, StateValue } from 'xstate'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { matchesEvent } from '../../rules/entities/machine-chart.ts'
 import type { Declaration } from '../../rules/entities/machine-state.ts'
 import { activeNodesOf, isPromiseLogic, spawnedBy } from './internals.ts'
 import { requireSupportedVersion } from './version.ts'
@@ -122,8 +124,26 @@ export const aftersOf = memoize((node: AnyStateNode): readonly Declaration[] =>
   }),
 )
 
-/** True if any state lists the event type, or a wildcard that matches it. */
+/** True if a state has a transition for the event type, or for a wildcard that matches it. */
 export const hasEvent = (machine: AnyStateMachine, type: string): boolean =>
-  [...statesOf(machine).values()]
-    .flatMap((node) => [...node.transitions.keys()])
-    .some((listed) => (listed.endsWith('*') ? `${type}.`.startsWith(listed.slice(0, -1)) : listed === type))
+  descriptorsOf(machine).some((listed) => matchesEvent(listed, type))
+
+/** Like `hasEvent`, but includes the machines that this one can start. */
+export function treeHasEvent(root: AnyStateMachine, type: string): boolean {
+  const machines = new Set([root])
+  for (const machine of machines) {
+    if (hasEvent(machine, type)) return true
+    for (const logic of actorsOf(machine).values()) if (isMachine(logic)) machines.add(logic)
+  }
+  return false
+}
+
+const descriptorsByMachine = new WeakMap<AnyStateMachine, readonly string[]>()
+
+function descriptorsOf(machine: AnyStateMachine): readonly string[] {
+  const known = descriptorsByMachine.get(machine)
+  if (known !== undefined) return known
+  const descriptors = [...new Set([...statesOf(machine).values()].flatMap((node) => [...node.transitions.keys()]))]
+  descriptorsByMachine.set(machine, descriptors)
+  return descriptors
+}

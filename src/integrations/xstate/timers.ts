@@ -1,11 +1,15 @@
 /** Takes the place of XState's scheduler. It only lists the delayed events, and the entity's timers deliver them. */
+
 import type { AnyActorRef, AnyEventObject } from 'xstate'
 import { invalidArgument } from '../../core/errors.ts'
 import { LIMITS } from '../../core/options/config.ts'
 import { boundedBytes } from '../../core/values/plain-data.ts'
+import { isSendable } from '../../rules/entities/machine-chart.ts'
 import type { MachineTimer } from '../../rules/entities/machine-state.ts'
 import type { ActorTree } from './actor-tree.ts'
+import type { MachineDefinition } from './definition.ts'
 import { relay, type Scheduler } from './internals.ts'
+import { treeHasEvent } from './structure.ts'
 
 const DELAY_MAX_MS = 3_650 * 86_400_000
 const LABEL_BYTES_MAX = 120
@@ -13,6 +17,12 @@ const LABEL_BYTES_MAX = 120
 /** Returns the name of a timer or task. The number makes it unique, and the label helps an operator. */
 export const numberedName = (number: number, label: string): string =>
   `${number}:${boundedBytes(label.replace(/\p{C}/gu, ' '), LABEL_BYTES_MAX)}`
+
+/** Lets a worker that lacks the event leave it to another. For an `after`, the instance stores the declaration itself. */
+export const noteDeclaration = (
+  { machine, version }: MachineDefinition,
+  type: string,
+): Pick<MachineTimer, 'declaredIn'> => (isSendable(type) && treeHasEvent(machine, type) ? { declaredIn: version } : {})
 
 export class MachineTimers implements Scheduler {
   pending: readonly MachineTimer[] = []
@@ -39,6 +49,7 @@ export class MachineTimers implements Scheduler {
       source,
       target: tree.numberOf(to),
       event: tree.values.mark(event),
+      ...noteDeclaration(tree.definition, event.type),
       dueAt: this.now + Math.max(0, Math.ceil(delay)),
     }
     this.#setByMessage.add(timer.name)

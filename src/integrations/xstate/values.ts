@@ -1,17 +1,24 @@
 /** Replaces actor references, errors and class instances in a value with markers that the codec can store, and restores them. */
+
 import type { AnyActorRef } from 'xstate'
+import { HoldfastError } from '../../core/errors.ts'
 import { errorData } from '../../core/failure.ts'
 import { findClass, type ListedClass, markInstance, restoreInstance } from '../../core/values/classes.ts'
+import { lostClassProblem } from '../../core/values/lost-class.ts'
 import { escapeKeys, isRestoredByCodec, mapObjects, type Replace, unescapeKeys } from '../../core/values/map-objects.ts'
+import { objectDataOf } from '../../core/values/object-data.ts'
 import { classNameOf } from '../../core/values/plain-data.ts'
 import { isError, isPlainObject } from '../../core/values/type-checks.ts'
 import { hasDroppedParts, markDropped, restoreDropped } from './dropped-parts.ts'
+import { UnlistedErrors } from './unlisted-errors.ts'
 
 /** A subclass of `Error`. */
 export type ErrorClass = abstract new (...args: never) => Error
 
 const ACTOR_MARKER = 'holdfast$actor'
 const ERROR_MARKER = 'holdfast$error'
+/** The names of an error's classes that the definition does not list, most specific first. */
+const UNLISTED_MARKER = 'holdfast$unlisted'
 const ERROR_LIMITS = { bytesMax: 64_000, isJson: false }
 /** After copying this many members, `mark` reuses its copies. Many children or events can share one large value. */
 const SEPARATE_COPIES_MAX = 500_000
@@ -39,6 +46,7 @@ export class ValueMarkers {
   readonly lostClasses = new Set<string>()
   /** The actors to which the marked values refer. */
   readonly references = new Set<AnyActorRef>()
+  readonly unlistedErrors = new UnlistedErrors()
   readonly #errorClasses: readonly ErrorClass[]
   readonly #copies = new Map<object, unknown>()
   #copiedMembers = 0
@@ -59,14 +67,38 @@ export class ValueMarkers {
   }
 
   mark<Value>(value: Value): Value {
+    return this.#mark(value, (object, map) => {
+      if (!isRestoredByCodec(object)) this.lostClasses.add(classNameOf(object))
+      return escapeKeys(object, map)
+    })
+  }
+
+  /** Like `mark`, but throws INVALID_PAYLOAD if an instance in the context would lose its methods or getters. */
+  markSnapshot<Snapshot extends object>(snapshot: Snapshot): Snapshot {
+    if (!('context' in snapshot)) return this.mark(snapshot)
+    return Object.assign(this.mark({ ...snapshot, context: null }), { context: this.#markContext(snapshot.context) })
+  }
+
+  #markContext<Value>(context: Value): Value {
+    return this.#mark(context, (object, map) => {
+      const problem = lostClassProblem(object)
+      if (problem !== null)
+        throw new HoldfastError('INVALID_PAYLOAD', `context: ${problem}`, { details: { path: 'context' } })
+      if (isRestoredByCodec(object)) return escapeKeys(object, map)
+      // An instance without methods can contain other instances.
+      const data = objectDataOf(object, '')
+      return 'properties' in data ? map(data.properties) : undefined
+    })
+  }
+
+  #mark<Value>(value: Value, markOther: Replace): Value {
     const replace: Replace = (object, map) => {
       this.#copiedMembers += memberCount(object)
       const marked = markDropped(object, map) ?? markInstance(this.classes, object, map)
       if (marked !== undefined) return marked
       if (isActor(object)) return this.#markActor(object)
       if (isError(object)) return this.#markError(object, errorData(object, ERROR_LIMITS))
-      if (!isRestoredByCodec(object)) this.lostClasses.add(classNameOf(object))
-      return escapeKeys(object, map)
+      return markOther(object, map)
     }
     return mapObjects(value, replace, this.#copiedMembers > SEPARATE_COPIES_MAX ? this.#copies : undefined) as Value
   }
@@ -93,13 +125,15 @@ export class ValueMarkers {
   }
 
   /** The constructor is not called, because its parameters are unknown. */
-  toError(data: object, className: unknown): Error {
-    const { prototype } = this.#errorClasses.find(({ name }) => name === className) ?? Error
+  toError(data: object, classNames: readonly unknown[]): Error {
+    const { unlisted, listed } = this.#splitClasses(classNames)
+    const { prototype } = listed
     const error: Error = Object.setPrototypeOf(new Error(), prototype)
     for (const [key, value] of Object.entries(data)) {
       const enumerable = !['name', 'message', 'stack', 'cause'].includes(key)
       Object.defineProperty(error, key, { value, enumerable, writable: true, configurable: true })
     }
+    if (unlisted.length > 0) this.unlistedErrors.add(error, unlisted)
     return error
   }
 
@@ -111,9 +145,16 @@ export class ValueMarkers {
   /** `data` is the plain copy of `error`. Its depth is limited, so a cycle of causes ends. */
   #markError(error: unknown, data: unknown): unknown {
     if (!isError(error)) return data
-    const className = this.#nearestClassName(error)
-    if (className !== classNameOf(error)) this.lostClasses.add(classNameOf(error))
-    const marked = { ...Object(data), [ERROR_MARKER]: className }
+    const { unlisted, listed } = this.#splitClasses([
+      ...(this.unlistedErrors.namesOf(error) ?? []),
+      ...classNamesOf(error),
+    ])
+    if (listed.name !== classNameOf(error)) this.lostClasses.add(classNameOf(error))
+    const marked = {
+      ...Object(data),
+      [ERROR_MARKER]: listed.name,
+      ...(unlisted.length > 0 && { [UNLISTED_MARKER]: unlisted }),
+    }
     if (marked.cause !== undefined) marked.cause = this.#markError(error.cause, marked.cause)
     if (Array.isArray(marked.errors))
       marked.errors = marked.errors.map((each: unknown, index: number) =>
@@ -124,17 +165,26 @@ export class ValueMarkers {
 
   #restoreError(marked: unknown): unknown {
     if (!(ERROR_MARKER in Object(marked))) return marked
-    const { [ERROR_MARKER]: className, ...data } = Object(marked)
+    const { [ERROR_MARKER]: className, [UNLISTED_MARKER]: unlisted = [], ...data } = Object(marked)
     if (data.cause !== undefined) data.cause = this.#restoreError(data.cause)
     if (Array.isArray(data.errors)) data.errors = data.errors.map((each: unknown) => this.#restoreError(each))
-    return this.toError(data, className)
+    return this.toError(data, [...unlisted, className])
   }
 
   /** Compares names, because an error can come from another realm or from another copy of a library. */
-  #nearestClassName(error: object): string {
-    const prototype: object | null = Object.getPrototypeOf(error)
-    if (prototype === null) return Error.name
-    const known = this.#errorClasses.find(({ name }) => name === prototype.constructor?.name)
-    return known?.name ?? this.#nearestClassName(prototype)
+  #splitClasses(classNames: readonly unknown[]): { readonly unlisted: readonly string[]; readonly listed: ErrorClass } {
+    const unlisted = new Set<string>()
+    for (const className of classNames) {
+      const listed = this.#errorClasses.find(({ name }) => name === className)
+      if (listed !== undefined) return { unlisted: [...unlisted], listed }
+      if (typeof className === 'string' && className !== '') unlisted.add(className)
+    }
+    return { unlisted: [...unlisted], listed: Error }
   }
+}
+
+/** Returns the name of the object's class, followed by those of its base classes. */
+function classNamesOf(object: object): readonly unknown[] {
+  const prototype: object | null = Object.getPrototypeOf(object)
+  return prototype === null ? [] : [prototype.constructor?.name, ...classNamesOf(prototype)]
 }

@@ -3,7 +3,6 @@ import { decodeValue, encodeValue, isSamePayload, sizeOf } from '../../backends/
 import { HoldfastError } from '../../core/errors.ts'
 import type { Payload } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
-import type { OnInstance } from '../../core/values/inspection.ts'
 import {
   type AnyEntity,
   parseEntityKey,
@@ -47,7 +46,6 @@ export class EntityDraft {
     readonly entity: AnyEntity,
     readonly exchange: Exchange,
     state: unknown,
-    private readonly onInstance?: OnInstance,
   ) {
     this.#state = state === undefined ? decodeState(this.entity, this.#encodeInitial()) : state
   }
@@ -55,7 +53,7 @@ export class EntityDraft {
   /** Decoding the result gives a copy, so `initial` may return the same object for every key. */
   #encodeInitial(): Payload {
     const { key, payloadBytesMax } = this.exchange.delivery
-    return encodeState(this.entity, this.entity.initial(key), payloadBytesMax, this.onInstance)
+    return encodeState(this.entity, this.entity.initial(key), payloadBytesMax)
   }
 
   get state(): unknown {
@@ -125,7 +123,7 @@ export class EntityDraft {
   /** Rejects if the state or a message is invalid or too large. */
   async finish(): Promise<EntityChanges> {
     this.isFinished = true
-    const state = encodeState(this.entity, this.#state, this.exchange.delivery.payloadBytesMax, this.onInstance)
+    const state = encodeState(this.entity, this.#state, this.exchange.delivery.payloadBytesMax)
     const isDeleted = isSamePayload(state, this.#stateAfterDelete)
     this.#checkOutgoingSize()
     if (!isDeleted && this.entity.state !== null) await checkState(this.entity, decodeState(this.entity, state))

@@ -64,6 +64,18 @@ export const isWildcard = (descriptor: string): boolean => descriptor === '*' ||
 export const matchesEvent = (descriptor: string, type: string): boolean =>
   descriptor === type || (isWildcard(descriptor) && `${type}.`.startsWith(descriptor.slice(0, -1)))
 
+/** A transition or an `invoke` that one deployment of a machine has and another lacks. An `after` has an event too. */
+export type MissingPart = { readonly event: string } | { readonly state: string; readonly invoke: string }
+
+/** Returns how often the machines of a chart declare the part. */
+export function countPart(chart: MachineChart, part: MissingPart): number {
+  const states = chart.flatMap(({ root }) => allStates(root))
+  return 'event' in part
+    ? states.flatMap(({ transitions }) => transitions).filter(({ on }) => matchesEvent(on, part.event)).length
+    : states.flatMap(({ id, invokes }) => (id === part.state ? invokes : [])).filter((name) => name === part.invoke)
+        .length
+}
+
 /** False for `always` and for the events that only XState may send. */
 export const isSendable = (type: string): boolean => type === 'xstate.route' || !/^(xstate\.|$)/.test(type)
 

@@ -97,6 +97,8 @@ export interface MachineTimer {
   readonly source: number
   readonly target: number
   readonly event: { readonly type: string }
+  /** The version of the machine that sent the event, if that machine has a transition for it. */
+  readonly declaredIn?: number
   /** Epoch milliseconds on the store's clock. */
   readonly dueAt: number
   /** See `StoredTimer`. */

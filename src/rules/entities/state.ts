@@ -4,9 +4,9 @@ import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Payload } from '../../core/job.ts'
 import { LIMITS } from '../../core/options/config.ts'
-import type { OnInstance } from '../../core/values/inspection.ts'
+import { lostClassProblem } from '../../core/values/lost-class.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
-import { type HasClasses, markClasses, restoreClasses } from '../../definitions/entity-classes.ts'
+import { type HasClasses, markState, restoreClasses } from '../../definitions/entity-classes.ts'
 import { type Check, checkInput } from '../../definitions/input-validation.ts'
 
 /** The stored state of an entity that has none. Such an entity has a record only while it has timers. */
@@ -23,9 +23,12 @@ export const decodeState = (entity: AnyEntity, stored: Payload): unknown =>
   restoreClasses(classesOf(entity), decodeValue(stored))
 
 /** Throws INVALID_ARGUMENT, INVALID_PAYLOAD or PAYLOAD_TOO_LARGE. */
-export function encodeState(entity: AnyEntity, state: unknown, bytesMax: number, onInstance?: OnInstance): Payload {
-  if (state !== undefined) return encodeValue(markClasses(classesOf(entity), state), 'state', bytesMax, onInstance)
-  throw invalidArgument('state', 'cannot be undefined. Use null for an empty state, or call ctx.deleteState()')
+export function encodeState(entity: AnyEntity, state: unknown, bytesMax: number): Payload {
+  if (state === undefined)
+    throw invalidArgument('state', 'cannot be undefined. Use null for an empty state, or call ctx.deleteState()')
+  // A machine checks only its context. The rest of its state has inputs and outputs, which may lose their classes.
+  if ('machine' in entity) return encodeValue(state, 'state', bytesMax)
+  return encodeValue(markState(entity, state), 'state', bytesMax, lostClassProblem)
 }
 
 /** Throws VALIDATION_FAILED. */
@@ -45,7 +48,7 @@ export async function loadState(
   entity: AnyEntity,
   stored: Payload,
   version: number,
-  { onInstance, payloadBytesMax = LIMITS.payloadBytes }: { onInstance?: OnInstance; payloadBytesMax?: number } = {},
+  { payloadBytesMax = LIMITS.payloadBytes }: { payloadBytesMax?: number } = {},
 ): Promise<unknown> {
   if (version > entity.version) throw newerVersionError(entity, version)
   const decoded = decodeState(entity, stored)
@@ -53,7 +56,7 @@ export async function loadState(
   const state =
     version === entity.version
       ? decoded
-      : await migrate(entity, decoded, version, (next) => encodeState(entity, next, bytesMax, onInstance))
+      : await migrate(entity, decoded, version, (next) => encodeState(entity, next, bytesMax))
   try {
     if (entity.state !== null) await checkState(entity, state)
   } catch (cause) {

@@ -1,4 +1,4 @@
-/** The CLI shows the size of a large value, and saves it to a file. */
+/** The CLI shows the size of a large value, and saves it to a file. It marks the lost parts of an output. */
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -24,4 +24,16 @@ test('job shows the size of large values, saves them, and replaces no file', asy
   expect(photo.equals(readFileSync(input))).toBe(true)
   expect(JSON.parse(readFileSync(output, 'utf8'))).toBe(text)
   expect(JSON.parse((await show('--json')).stdout).output).toBe(text)
+})
+
+test('job shows a lost part of an output as left out', async () => {
+  const [url, quote] = [`sqlite:${join(folder, 'lost.db')}`, defineJob('quote')]
+  const hf = await connect(url)
+  const { id } = await hf.enqueue(quote, null)
+  await hf.runUntilEmpty({ handlers: [handle(quote, () => ({ total: 5, price: Promise.resolve(5) }))] })
+  await hf.close()
+
+  const output = { total: 5, price: { $holdfast$leftOut: 'a promise' } }
+  expect((await runInProcess(['job', id, '--url', url])).stdout).toContain(JSON.stringify(output))
+  expect(JSON.parse((await runInProcess(['job', id, '--url', url, '--json'])).stdout).output).toEqual(output)
 })

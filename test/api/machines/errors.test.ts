@@ -173,3 +173,42 @@ test('the root machine can name a logic that its descendants spawn by value', as
   expect(reference.getSnapshot().value).toBe('old')
   expect(() => reference.send({ type: 'GO' })).toThrow('read-only')
 })
+
+describe('an error class that the definition does not list', () => {
+  class PaymentError extends Error {}
+  class CardDeclined extends PaymentError {
+    get isFinal(): boolean {
+      return true
+    }
+  }
+  class Timeout extends Error {}
+  const branches = (errorOf: (args: { context: { error?: unknown }; event: object }) => unknown) => {
+    type Args = Parameters<typeof errorOf>[0]
+    const isDeclined = (error: unknown): boolean => error instanceof CardDeclined && error.isFinal
+    return [
+      { guard: (args: Args) => errorOf(args) instanceof Timeout, target: 'timedOut' },
+      { guard: (args: Args) => isDeclined(errorOf(args)), target: 'declined' },
+      { guard: (args: Args) => errorOf(args) instanceof PaymentError, target: 'failed' },
+      { target: 'other' },
+    ]
+  }
+  const targets = { timedOut: {}, declined: {}, failed: {}, other: {} }
+
+  test.each([
+    [new CardDeclined(), 'declined'],
+    [new PaymentError(), 'failed'],
+    [new Error(), 'other'],
+  ])('is recognized by a guard, also in a later event: %o', async (error, value) => {
+    const onError = branches(({ event }) => Object(event).error)
+    const atOnce = await start(states({ paying: { invoke: { src: 'charge', onError } }, ...targets }))
+    expect((await atOnce.reject('charge', error)).value).toBe(value)
+
+    const invoke = { src: 'charge', onError: { actions: assign(({ event }) => ({ error: event.error })) } }
+    const on = { CHECK: branches(({ context }) => context.error) }
+    const later = await start(states({ paying: { invoke, on }, ...targets }))
+    await later.reject('charge', error)
+    await later.send({ type: 'OTHER' })
+    expect((await later.send({ type: 'CHECK' })).value).toBe(value)
+    expect(Object.hasOwn(Error, Symbol.hasInstance)).toBe(false)
+  })
+})

@@ -181,13 +181,18 @@ describe('after', () => {
 
   test.each([
     ['an added delay starts now', [1000], [300, 'grace', 1000], [300, 500, 900]],
-    ['a removed delay is cancelled', [300, 1000], [1000], [900]],
     ['a changed delay counts from the entry', [300, 1000], [1000, 5000], [900, 4900]],
     ['a delay that becomes named keeps its due time', [1000], ['grace'], [900]],
     ['a timer that has fired does not fire again', [50], [50], []],
     ['a delay that replaces a fired one starts now', [50], [1000], [1000]],
   ])('%s', async (_, before, after, expected) => {
     expect(remaining(await deploy(waiting(before), waiting(after)))).toEqual(expected)
+  })
+
+  test('a removed delay is cancelled in a new version, and is reported in the same one', async () => {
+    const [before, after] = [waiting([300, 1000]), waiting([1000])]
+    expect(remaining(await deploy(before, after, (snapshot) => snapshot))).toEqual([900])
+    await expectMismatch(deploy(before, after), 'raise the version')
   })
 
   test('a shortened delay that has passed fires', async () => {
@@ -200,7 +205,7 @@ describe('invoke', () => {
   test('starts when it is added, and stops when it is removed', async () => {
     const invoking = { invoke: { src: 'charge', input: ({ context }) => context.total } }
     expect(inputs(await deploy({ context: { total: 30 } }, invoking))).toEqual([30])
-    expect(inputs(await deploy(invoking, {}))).toEqual([])
+    expect(inputs(await deploy(invoking, {}, (snapshot) => snapshot))).toEqual([])
   })
 
   test('cannot be added if its input needs the event that entered the state', () =>

@@ -102,22 +102,6 @@ export function promisesSuite({ harness }: SuiteContext): void {
       expect((await actor.getSnapshot())?.context.log).toEqual([1, OUTPUT])
     })
 
-    it.each([
-      [1, 2],
-      [2, 0],
-    ])('is dropped, like a timer, by another machine of version %i with %i warnings', async (version, count) => {
-      const { logger, withCode } = captureWarnings()
-      const hf = await harness().connect({ logger })
-      await startErrand(hf, '')
-      const waiting = durableActor(hf, errand, 'waiting')
-      await waiting.start()
-      await waiting.send({ type: 'WAIT' })
-      await hf.runUntilEmpty({ handlers: [withWork(snoozing)] })
-      await harness().advance(25 * HOUR)
-      await hf.runUntilEmpty({ handlers: [withoutWork(version)] })
-      expect(withCode('MACHINE_CHANGED')).toHaveLength(count)
-    })
-
     it('leaves a slot for events while other promises hang', async () => {
       const hf = await harness().connect()
       await harness().worker(hf, { handlers, concurrency: 1 })

@@ -96,16 +96,4 @@ export function renamedStateSuite({ harness }: SuiteContext): void {
     expect(await valueAfter(minutesLeft - 1)).toBe('charging')
     expect(await valueAfter(2)).toBe(target)
   })
-
-  it('warns only of an ignored event that no state of the deployed machine handles', async () => {
-    const { logger, withCode } = captureWarnings()
-    const hf = await harness().connect({ logger })
-    const states = { closed: {}, open: { on: { CLOSE: 'closed', 'lock.*': 'closed' } } }
-    const door = defineMachine('door', createMachine({ initial: 'closed', states }))
-    const actor = durableActor(hf, door, 'front')
-    await Promise.all([actor.start(), actor.start()])
-    for (const type of ['CLOSE', 'lock.twice', 'RING']) await actor.send({ type })
-    await hf.runUntilEmpty({ handlers: [handleMachine(door)] })
-    expect(withCode('MACHINE_EVENT_UNKNOWN')).toMatchObject([{ msg: expect.stringContaining('RING') }])
-  })
 }

@@ -2,6 +2,7 @@
 import { defineJob, handle, inThread, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
+import { withLostMarks } from '#dist/src/core/values/lost-parts.js'
 import { rejection, within } from '../../support/event.ts'
 import oddOutput from '../../support/handlers/odd-output.mjs'
 import { silent } from '../../support/silent.ts'
@@ -11,17 +12,19 @@ import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const ODD_MODULE = new URL('../../support/handlers/odd-output.mjs', import.meta.url)
 
+const LOST = { $holdfast$leftOut: expect.any(String) }
+
 /** The stored output of each case, and the expected warning about dropped parts. */
 const STORED: readonly [name: string, output: unknown, missing: string | null][] = [
   ['decimal', { price: '12.50' }, null],
   ['document', { _id: { hex: 'a1' }, png: Buffer.from('abc') }, null],
   ['instance', new Map([['invoices', [{ lines: ['12.50'], at: new Date(7) }, 'boxed']]]), null],
   ['enqueued', { id: expect.stringMatching(/^elsewhere/), deduplicated: false }, null],
-  ['detached', { rest: 1 }, 'output.bytes: '],
+  ['detached', { bytes: LOST, rest: 1 }, 'output.bytes: '],
   ['functions', { list: [1, null, 3], rest: 1 }, 'output.f: a function; output.list[1]: a symbol'],
   ['circle', { circle: {}, rest: 1 }, 'output.circle.self: it refers to itself'],
-  ['headers', { headers: {}, rest: 1 }, 'output.headers: an instance of Headers has no enumerable properties'],
-  ['throws', { rest: 1 }, 'output.trap: sprung'],
+  ['headers', { headers: LOST, rest: 1 }, 'output.headers: an instance of Headers has no enumerable properties'],
+  ['throws', { trap: LOST, rest: 1 }, 'output.trap: sprung'],
 ]
 const LEFT_OUT: readonly [name: string, why: string][] = [
   ['function', 'output: a function'],
@@ -47,7 +50,7 @@ export function outputSuite({ harness }: SuiteContext): void {
         const { hf, odd, warnings } = await scene(where)
         for (const [name, output, missing] of STORED) {
           const job = await hf.enqueue(odd, name)
-          expect(await within(job.result(), 'the job ends'), name).toEqual(output)
+          expect(withLostMarks(await within(job.result(), 'the job ends')), name).toEqual(output)
           const notes = (await hf.logs(job.id)).map(({ level, fields }) => [level, fields.why])
           expect(notes).toEqual(missing === null ? [] : [['warn', expect.stringContaining(missing)]])
         }

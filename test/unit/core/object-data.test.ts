@@ -129,7 +129,10 @@ describe.each([
 
 test('an output keeps its public data, and reports its private data', () => {
   expect(extractSerializable(new Price())).toEqual({
-    value: { currency: 'EUR' },
+    value: {
+      currency: 'EUR',
+      cents: { $holdfast$leftOut: 'the private fields of an instance of Price', isGetter: true },
+    },
     omitted: { why: 'output: the private fields of an instance of Price', isEntireOutput: false },
   })
 })

@@ -5,12 +5,16 @@
  * If a live worker has a newer definition, this worker therefore releases the message without a delay, and does not
  * claim that entity's jobs for a while.
  */
-import type { ClaimedJob, StoredWorker } from '../../../backends/protocol/index.ts'
+
+import type { ClaimedJob, PublishedEntity, StoredWorker } from '../../../backends/protocol/index.ts'
 import type { JobId } from '../../../core/job.ts'
 import { DEFAULTS } from '../../../core/options/config.ts'
 import { batchesOf } from '../../../core/values/chunks.ts'
 import { mayRun } from '../../../core/worker-handlers.ts'
+import type { AnyEntity } from '../../../definitions/entity.ts'
 import type { Handler } from '../../../definitions/handler.ts'
+import { type ChartSource, countPart, type MissingPart } from '../../../rules/entities/machine-chart.ts'
+import { unpackChart } from '../../../rules/entities/packed-chart.ts'
 import type { ActorServices } from '../../kernel/backend-actor.ts'
 import type { MeterSwitch } from '../../kernel/meter.ts'
 
@@ -29,12 +33,28 @@ const PROMOTE_BATCH_SIZE = 100
 
 const keyOf = ({ queue, type }: Pick<ClaimedJob, 'queue' | 'type'>): string => `${queue}/${type}`
 
-const canHandle = (worker: StoredWorker, job: ClaimedJob, version: number): boolean =>
+type IsAble = (definition: PublishedEntity) => boolean
+
+/** Selects the definitions of at least `version`, and the machines of this worker's version that have `missing`. */
+export function ableDefinitions(own: AnyEntity & Partial<ChartSource>, version: number, missing?: MissingPart): IsAble {
+  if (missing === undefined) return (other) => other.version >= version
+  const ownCount = countPart(own.toChart?.() ?? [], missing)
+  // A fleet has many workers, but few charts.
+  const counts = new Map<string, number>()
+  return ({ version: otherVersion, chart }) => {
+    if (otherVersion !== own.version || typeof chart !== 'string') return otherVersion >= version
+    const count = counts.get(chart) ?? countPart(unpackChart(chart) ?? [], missing)
+    counts.set(chart, count)
+    return count > ownCount
+  }
+}
+
+const canHandle = (worker: StoredWorker, job: ClaimedJob, isAble: IsAble): boolean =>
   !worker.isStopping &&
   !worker.isPaused &&
   mayRun(worker, job) &&
   (worker.definitions ?? []).some(
-    ({ type, entity }) => type === job.type && entity?.queue === job.queue && entity.version >= version,
+    ({ type, entity }) => type === job.type && entity?.queue === job.queue && isAble(entity),
   )
 
 /** Times are on the monotonic clock, and maps are keyed by `keyOf`. */
@@ -55,12 +75,12 @@ export class Postponements {
     return Math.round(this.#lastDueAt - now)
   }
 
-  /** `version` is the lowest version that may handle the message, or null if the definition is not the cause. */
-  async delayFor(job: ClaimedJob, version: number | null): Promise<number> {
+  /** `isAble` selects the definitions that may handle the message. It is null if the definition is not the cause. */
+  async delayFor(job: ClaimedJob, isAble: IsAble | null): Promise<number> {
     const { clock, meter } = this.services
     meter.on?.messagePostponed?.(job)
-    if (version === null) return this.nextDelay()
-    if (!(await this.#liveWorkers()).some((worker) => canHandle(worker, job, version))) return this.#delay(job)
+    if (isAble === null) return this.nextDelay()
+    if (!(await this.#liveWorkers()).some((worker) => canHandle(worker, job, isAble))) return this.#delay(job)
     this.#handedOverUntil.set(keyOf(job), clock.monotonic() + HAND_OVER_MS)
     // After a failure, those messages are still due at their own time.
     await this.#promoteDelayed(keyOf(job)).catch(() => undefined)
