@@ -4,6 +4,7 @@
  */
 import type { Failure } from '../src/core/job.ts'
 import type { MetricReading } from '../src/core/prom-metrics.ts'
+import type { LateReturn } from '../src/core/steps/late-return.ts'
 import type { ProcessLimits } from '../src/core/values/value-limits.ts'
 
 /** The data with which a member starts. */
@@ -85,6 +86,11 @@ export interface CrashMessage {
   readonly failure: Failure
   /** True for an unhandled rejection. If an exception follows, the member sends a second message. */
   readonly isRejection: boolean
+}
+
+/** A handler has returned after its job was suspended. Its run has ended, so the message belongs to no task. */
+export interface LateReturnMessage extends LateReturn {
+  readonly type: 'lateReturn'
 }
 
 /** A thread got a run after an unhandled rejection, and does not start it. */

@@ -83,7 +83,7 @@ export const ERROR_CODES = {
   BAD_STEP: rule(
     'caller',
     false,
-    'A handler uses a step incorrectly. `details.reason` is `name` (invalid), `name_taken`, `nested`, `kind` (an earlier run used the name for another kind of call), `too_many` or `too_large` (checkpoints), `inputs` (sub-jobs have changed), `entity` (changed in a step), `agent` or `patch`.',
+    'A handler uses a step incorrectly. `details.reason` is `name` (invalid, or contains the current time), `name_taken`, `nested`, `unawaited`, `kind` (an earlier run used the name for another kind of call), `too_many` or `too_large` (checkpoints), `inputs` (sub-jobs have changed), `entity` (changed in a step), `agent` or `patch`.',
   ),
   BAD_EMIT: rule(
     'caller',

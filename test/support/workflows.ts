@@ -13,13 +13,16 @@ export class WorkflowDriver {
     readonly harness: Harness,
     readonly hf: Holdfast,
     public handler: Handler<never>,
-    readonly options: Pick<WorkerOptions, 'retry' | 'queues' | 'concurrency'> = {},
+    readonly options: Pick<WorkerOptions, 'retry' | 'queues' | 'concurrency' | 'killGrace'> & {
+      readonly others?: readonly Handler<never>[]
+    } = {},
   ) {}
 
   /** Runs the jobs that are due after `ms`. Each call is a new worker. */
   async run(ms = 0): Promise<void> {
     await this.harness.advance(ms)
-    await this.hf.runUntilEmpty({ handlers: [this.handler], ...this.options })
+    const { others = [], ...options } = this.options
+    await this.hf.runUntilEmpty({ handlers: [this.handler, ...others], ...options })
   }
 
   /** Runs a job until it has finished. Returns how long it was left alone between its runs, in whole minutes. */

@@ -48,6 +48,8 @@ export interface AttemptOwner {
   readonly job: ClaimedJob
   readonly env: AttemptEnvironment
   readonly isOver: boolean
+  /** How long the attempt has been running, or its final duration once it is over. */
+  readonly durationMs: number
   readonly updates: AttemptUpdates
   /** Why the attempt was aborted, or null if it was not. After LEASE_LOST, nothing more can be written for the job. */
   readonly abortedBy: HoldfastError | null

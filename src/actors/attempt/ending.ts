@@ -6,14 +6,10 @@ import type { Failure } from '../../core/job.ts'
 import { ackFailure, ackRelease, ackUnreadable, withUpdate } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 
-interface EndedAttempt extends AttemptOwner {
-  readonly durationMs: number
-}
-
 type Next = (ack: Ack | null) => void
 
 /** Applies the retry policy. If that fails, no ack is sent, and the reaper recovers the job. */
-export function decideAck({ env, job, durationMs }: EndedAttempt, failure: Failure, next: Next): void {
+export function decideAck({ env, job, durationMs }: AttemptOwner, failure: Failure, next: Next): void {
   ackFailure(env, job, { failure, durationMs }).then(next, (error: unknown) => {
     env.logger.error({ err: toFailure(error), job_id: job.id }, 'could not determine the outcome of an attempt')
     next(null)
@@ -21,7 +17,7 @@ export function decideAck({ env, job, durationMs }: EndedAttempt, failure: Failu
 }
 
 /** The `AckStep` that adds the remaining updates to the ack. Live output that does not fit in the ack is stored first. */
-export function flushUpdates(attempt: EndedAttempt, ack: Ack | null, next: Next): void {
+export function flushUpdates(attempt: AttemptOwner, ack: Ack | null, next: Next): void {
   const { updates, transfers } = attempt
   const attach = (): void => attachUpdates(attempt, ack, next)
   const drained = ack === null ? null : (updates.output?.drain(ack) ?? null)
@@ -31,12 +27,12 @@ export function flushUpdates(attempt: EndedAttempt, ack: Ack | null, next: Next)
 }
 
 /** Releases the job without its pending updates, because a checkpoint must not be stored without its live output. */
-function abandon({ env, job, updates, durationMs }: EndedAttempt): Ack {
+function abandon({ env, job, updates, durationMs }: AttemptOwner): Ack {
   updates.end()
   return ackRelease(env, job, durationMs)
 }
 
-function attachUpdates(attempt: EndedAttempt, ack: Ack | null, next: Next): void {
+function attachUpdates(attempt: AttemptOwner, ack: Ack | null, next: Next): void {
   const { env, job, updates, durationMs } = attempt
   const error = updates.output?.error ?? null
   const hasSucceeded = ack?.kind === 'complete' || ack?.kind === 'wait'

@@ -38,6 +38,7 @@ export interface PoolOptions<Entry = PoolHandler>
   readonly timers: Timers
   readonly modules: readonly Entry[]
   readonly metrics?: ProcessOptions['metrics']
+  readonly onLateReturn?: ProcessOptions['onLateReturn']
   /** Returns how many attempts of a handler can run at once, apart from the limit of slots. */
   readonly maxRunning?: (handler: Entry) => number
   /** Records the threads and processes that cannot be terminated. */
@@ -115,6 +116,7 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
       devices: options.devices ?? new DevicePool(NO_RESOURCES),
       lost: options.lost ?? new LostSlots(),
       metrics: options.metrics,
+      onLateReturn: options.onLateReturn,
       modules: [...new Set(modules.map(({ module }) => module.href))],
       uses: modules.map(({ module, entity }) => ({
         href: module.href,

@@ -74,8 +74,6 @@ export class Pass implements RunWatcher {
   readonly #deployment: DeploymentCheck
   readonly #subJobs: StubbedSubJobs
   readonly #effectCounts = new Map<string, number>()
-  /** The number of the run in which each step last threw. */
-  readonly #thrownIn = new Map<string, number>()
   readonly #transactions = new Set<string>()
   #records = new Map<string, StepRecord>()
   #enqueued: Request<'job.enqueue'> | null = null
@@ -252,27 +250,13 @@ export class Pass implements RunWatcher {
   async call(name: string, run: () => unknown): Promise<unknown> {
     const { results = {} } = this.#options
     const baselineRecord = this.#baselinePass === null ? null : this.#baselinePass.#records.get(name)
-    const [runNumber, watchedRun] = [this.#runs, this.#run]
-    if (baselineRecord === undefined && (this.#thrownIn.get(name) ?? runNumber) < runNumber)
-      this.#fail(
-        mismatchError(
-          `the step '${name}' runs twice: its failure is caught but not stored; give it a \`retry\`, such as retry.none()`,
-          name,
-        ),
-      )
-    try {
-      const isStubbed = Object.hasOwn(results, name)
-      if (isStubbed && types.isNativeError(results[name])) throw results[name]
-      const value = isStubbed ? results[name] : await run()
-      if (baselineRecord?.outcome !== 'done') return value
-      if (!isDeepStrictEqual(value, baselineRecord.value)) this.changedResults.set(name, value)
-      // Return the first pass's result. The difference may be random, and it must not send this pass down another
-      // branch.
-      return baselineRecord.value
-    } catch (error) {
-      if (watchedRun?.context.signal.aborted === false && !watchedRun.isKilled) this.#thrownIn.set(name, runNumber)
-      throw error
-    }
+    const isStubbed = Object.hasOwn(results, name)
+    if (isStubbed && types.isNativeError(results[name])) throw results[name]
+    const value = isStubbed ? results[name] : await run()
+    if (baselineRecord?.outcome !== 'done') return value
+    if (!isDeepStrictEqual(value, baselineRecord.value)) this.changedResults.set(name, value)
+    // Return the first pass's result. The difference may be random, and it must not send this pass down another branch.
+    return baselineRecord.value
   }
 
   async transact(name: string, run: (transaction: never) => unknown): Promise<unknown> {

@@ -56,6 +56,7 @@ export class StubbedSubJobs {
         validate: () => this.#host.holdTime(prepared.validate()),
         // No sub-job is stored, and `rehearse` compares the inputs of the runs itself.
         digest: () => '',
+        inputHashes: () => [],
         matches: async () => true,
         checkDeadlock: async () => false,
         enqueue: async (call) => {

@@ -64,6 +64,16 @@ function memberNames(object: object): readonly string[] {
   return [...Object.getOwnPropertyNames(object).filter((name) => name !== 'constructor'), ...memberNames(prototype)]
 }
 
+/** The calls whose results can reach the handler while a step is running. */
+const WAITS = new Set<unknown>([
+  'sleep',
+  'waitFor',
+  'waitForEvent',
+  'invoke',
+  'invokeMany',
+  'ask',
+] satisfies (keyof JobContext)[])
+
 const DRAFT = Symbol()
 
 /** Lets the entities that Holdfast itself defines start and cancel tasks. */
@@ -78,11 +88,14 @@ class EntityMembers implements OwnMembers {
   constructor(job: JobContext<unknown>, draft: EntityDraft) {
     this.#job = job
     this.#draft = draft
-    this.#steps = new StepGuard(draft, job)
+    this.#steps = new StepGuard(draft)
   }
 
   static readonly withJobContext: ProxyHandler<EntityMembers> = {
-    get: (members, name) => Reflect.get(name in members ? members : members.#job, name),
+    get(members, name) {
+      const member = Reflect.get(name in members ? members : members.#job, name)
+      return WAITS.has(name) ? (...args: unknown[]) => members.#steps.watchResult(member(...args)) : member
+    },
     set: (members, name, value) => Reflect.set(members, name, value),
     has: (members, name) => name in members || name in members.#job,
     // These two traps make `{ ...ctx }` copy every member.

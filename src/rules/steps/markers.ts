@@ -27,7 +27,7 @@ export const isPatchMarker = (name: unknown): boolean => typeof name === 'string
 /** Names the step in which a failed attempt stores the finished actions of a machine. */
 export const actionsMarker = (number: number): string => `~actions/${number}`
 
-export const isActionsMarker = (name: string): boolean => name.startsWith('~actions/')
+export const isActionsMarker = (name: unknown): boolean => typeof name === 'string' && name.startsWith('~actions/')
 
 /** True for the marker of a callback, and for its signal. */
 export const isCallbackName = (name: string): boolean => name.startsWith('~callback/')

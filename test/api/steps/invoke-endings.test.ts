@@ -107,7 +107,7 @@ describe('calls that the handler does not await', () => {
   }
 
   test.each(['inline', 'thread', 'process'] as const)(
-    'stores detached sub-jobs and warns of the rest: %s',
+    'stores detached sub-jobs and warns of a failed call: %s',
     async (isolation) => {
       const { hf, job, warnings, countParts } = await open()
       const handler =
@@ -116,11 +116,7 @@ describe('calls that the handler does not await', () => {
           : inThread(caller, MODULE, { isolation })
       await hf.runUntilEmpty({ handlers: [handler], queues: ['default'], concurrency: 1 })
       expect([await job.result(), await countParts()]).toEqual(['returned', 3])
-      expect(warnings.find(({ code }) => code === 'STEPS_NOT_AWAITED')?.steps).toEqual([
-        'invalid',
-        'attached',
-        'caught',
-      ])
+      expect(warnings.find(({ code }) => code === 'STEPS_NOT_AWAITED')?.steps).toEqual(['invalid'])
     },
   )
 

@@ -89,7 +89,9 @@ export function patchedSuite({ harness }: SuiteContext): void {
         await ctx.step('reserve', () => 1)
         const answer = hasGuard && ((await ctx.patched('fraud')) || (count === 0 && (await ctx.patched('audit'))))
         const charge = () => hasGuard || count === 0 || Promise.reject(new Error('unavailable'))
-        if (branch !== 'ends with the guard') await ctx.step('charge', charge)
+        const charged = branch === 'ends with the guard' ? null : ctx.step('charge', charge)
+        // A failure that the handler has not received leaves no checkpoint.
+        if (hasGuard || count === 0) await charged
         return answer
       }
       const paid = Promise.allSettled([pay()])

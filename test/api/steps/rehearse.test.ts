@@ -92,6 +92,12 @@ test('does not report lost state for a step whose result repeats', async () => {
   ).toMatchObject({ output: 1 })
 })
 
+test('a caught step stays failed after a simulated crash', async () => {
+  const handler = handlerOf(({ step }) => step('pay', fails).catch(() => step('refund', () => 1)))
+  const { steps } = await rehearse(handler, 1, CRASH)
+  expect(steps).toMatchObject([{ name: 'pay', outcome: 'failed' }, { name: 'refund' }])
+})
+
 const withState =
   (then: (count: number, ctx: JobContext) => unknown): Run =>
   async (ctx) => {
@@ -103,7 +109,6 @@ const withState =
 test.each<[string, Run]>([
   ["calls 'page:0.", ({ step }) => step(`page:${Math.random()}`, () => 1)],
   ["a job 'mail' was enqueued more often", (ctx) => ctx.enqueue('mail', 1).then(() => ctx.step('a', () => 1))],
-  ["the step 'pay' runs twice", ({ step }) => step('pay', fails).catch(() => step('refund', () => 1))],
   ['the output is 0 instead of 1', withState((count) => count)],
   ["skips 'mail'", withState((count, ctx) => count > 0 && ctx.step('mail', () => false))],
   ["'b' returns 'pay 0' instead of 'pay 1'", withState((count, ctx) => ctx.step('b', () => `pay ${count}`))],

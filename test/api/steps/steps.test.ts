@@ -66,9 +66,7 @@ test.each(['inline', 'thread', 'process'] as const)(
     }
     await (await hf.enqueue(task, 'unawaited')).result()
     const warned = lines.filter(({ code }) => code?.startsWith('STEPS_'))
-    expect(warned.map(({ code, steps }) => [code, ...steps.sort()])).toEqual([
-      ['STEPS_NOT_AWAITED', 'last', 'nap', 'throws'],
-    ])
+    expect(warned.map(({ code, steps }) => [code, ...steps.sort()])).toEqual([['STEPS_NOT_AWAITED', 'nap']])
   },
 )
 
@@ -159,7 +157,10 @@ test('does not store a result that a step returns after its timeout', async () =
     const code = await step('slow', () => delay(200, virtual.process), { timeout: 100 }).catch((error) => error.code)
     await step('next', () => delay(500, virtual.process).then(() => code))
   })
-  expect(steps).toMatchObject([{ name: 'next', value: 'TIMEOUT' }])
+  expect(steps).toMatchObject([
+    { name: 'slow', outcome: 'failed' },
+    { name: 'next', value: 'TIMEOUT' },
+  ])
 })
 
 test('a wait that is not awaited yet does not suspend the job', async () => {

@@ -193,8 +193,8 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
 
     it.each([
       { later: [1, 2, 3], expected: [] },
-      { later: [2, 1, 3], expected: ['SUB_JOB_INPUTS_CHANGED'] },
-      { later: [1, 2], expected: ['SUB_JOB_INPUTS_CHANGED'] },
+      { later: [1, 1, 3], expected: ['SUB_JOB_INPUTS_CHANGED'] },
+      { later: [4, 5, 6], expected: ['SUB_JOB_INPUTS_CHANGED'] },
     ])('logs $expected if the inputs 1, 2, 3 have become $later', async ({ later, expected }) => {
       const { warnings, logger } = recordWarnings()
       const hf = await harness().connect({ logger })

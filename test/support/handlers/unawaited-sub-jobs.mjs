@@ -1,4 +1,4 @@
-/** A caller that returns without awaiting its sub-job calls. */
+/** A caller that returns without awaiting its detached calls. */
 import { setImmediate } from 'node:timers/promises'
 import { defineJob } from 'holdfast'
 
@@ -10,7 +10,5 @@ export default async function startSubJobs(_input, ctx) {
   ctx.invoke('one', part, 1, { detached: true })
   ctx.invokeMany('many', part, [2, 3], { detached: true, concurrency: 1 })
   ctx.invokeMany('invalid', part, 4, { detached: true })
-  ctx.invoke('attached', 'other', 5, { queue: 'other' })
-  ctx.invoke('caught', 'other', 6, { queue: 'other' }).catch(() => undefined)
   return 'returned'
 }

@@ -7,12 +7,14 @@ import { describeListCursors } from './list-cursors.suite.ts'
 import { describeMixedBuilds } from './mixed-builds.suite.ts'
 import { describePooler } from './pooler.suite.ts'
 import { describeQueueLimits } from './queue-limits.suite.ts'
+import { describeSteps } from './steps.suite.ts'
 
 describe(`release ${PREVIOUS.version} and the current build`, () => {
   describeMixedBuilds(PREVIOUS.version)
   describeQueueLimits(PREVIOUS.version)
   describeExpiringRecords(PREVIOUS.version)
   describeBackoffs(PREVIOUS.version)
+  describeSteps(PREVIOUS.version)
   describePooler(PREVIOUS.version)
   describeListCursors(PREVIOUS.version)
 })

@@ -20,13 +20,14 @@ export class OrderedResults {
   #isSorted = true
   #emptyWaiters: (() => void)[] = []
   #isScheduled = false
+  #holds = 0
 
   constructor(defer: Timers['defer']) {
     this.#defer = defer
   }
 
   get isEmpty(): boolean {
-    return this.#waiting.length === 0
+    return this.#waiting.length === 0 && this.#holds === 0
   }
 
   /** False while results or calls are waiting. A new step must not overtake either. */
@@ -34,7 +35,7 @@ export class OrderedResults {
     return this.isEmpty && this.#emptyWaiters.length === 0
   }
 
-  /** Resolves when the result with this number may be delivered. */
+  /** Resolves when the result with this number may be delivered. A fraction places it between two checkpoints. */
   whenNext(number: number): Promise<void> {
     return new Promise((resolve) => {
       this.#waiting.push({ number, deliver: resolve })
@@ -51,11 +52,21 @@ export class OrderedResults {
     })
   }
 
+  /** Delivers nothing until `work` has settled. */
+  holdDuring<T>(work: Promise<T>): Promise<T> {
+    this.#holds += 1
+    return work.finally(() => {
+      this.#holds -= 1
+      if (!this.isIdle) this.#schedule()
+    })
+  }
+
   #schedule(): void {
     if (this.#isScheduled) return
     this.#isScheduled = true
     this.#defer(() => {
       this.#isScheduled = false
+      if (this.#holds > 0) return
       const pause = this.isEmpty ? null : this.beforeResult?.()
       if (pause == null) this.#deliverNext()
       else void pause.then(() => this.#schedule())
@@ -67,7 +78,7 @@ export class OrderedResults {
     this.#isSorted = true
     const first = this.#waiting.pop()
     if (first !== undefined) {
-      this.highest = Math.max(this.highest, first.number)
+      this.highest = Math.max(this.highest, Math.floor(first.number))
       first.deliver()
       if (this.#waiting.length > 0 || this.#emptyWaiters.length > 0) this.#schedule()
       return

@@ -28,6 +28,8 @@ export interface PreparedSubJobs {
   validate(): Promise<void>
   /** A hash of the job type and the inputs. It is stored, so its format must not change. */
   digest(): string
+  /** A short hash of each input. They are stored too. */
+  inputHashes(): readonly string[]
   /** Returns false if the inputs differ from those of the call's stored sub-jobs. */
   matches(call: StoredCall): Promise<boolean>
   /**

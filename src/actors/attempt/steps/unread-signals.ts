@@ -2,17 +2,14 @@
 
 import { type ClaimedJob, LAST_CHECKPOINT, type StoredSignal } from '../../../backends/protocol/index.ts'
 import { isEventSignal } from '../../../core/event-names.ts'
-import { BACKOFF_SIGNAL } from '../../../core/steps/backoff.ts'
 import { type Warn, warnOfError } from '../../../core/telemetry.ts'
-import { SUB_JOBS_SIGNAL_PREFIX } from '../../../rules/steps/sub-jobs.ts'
+import { isInternalSignal } from '../../../rules/steps/signal-names.ts'
 import type { MeterSwitch } from '../../kernel/meter.ts'
 import type { CheckpointReader } from './checkpoint-reader.ts'
 
 const LOGGED_NAMES_MAX = 10
 
-/** Holdfast itself sends the empty name to end a wait early, and the others for backoffs, sub-jobs and events. */
-const isFromApplication = (name: string): boolean =>
-  name !== '' && name !== BACKOFF_SIGNAL && !name.startsWith(SUB_JOBS_SIGNAL_PREFIX) && !isEventSignal(name)
+const isFromApplication = (name: string): boolean => !isInternalSignal(name) && !isEventSignal(name)
 
 export class UnreadSignals {
   constructor(

@@ -61,6 +61,10 @@ export class BatchCall implements AttemptOwner {
     return this.members[0].owner.updates
   }
 
+  get durationMs(): number {
+    return this.members[0].owner.durationMs
+  }
+
   get devices(): AttemptOwner['devices'] {
     return this.members[0].owner.devices
   }

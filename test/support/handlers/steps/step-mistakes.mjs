@@ -16,12 +16,10 @@ const MISTAKES = {
   rows: (ctx) => ctx.step('a', () => new Result()),
   large: (ctx) => ctx.step('a', () => 'x'.repeat(2 ** 25)),
   async unawaited(ctx) {
-    void ctx.step('throws', () => Promise.reject(new Error('lost')))
     void ctx.step('went well', () => 1)
     await ctx.step('caught', () => Promise.reject(new Error('seen'))).catch(() => undefined)
     await Promise.race([ctx.sleep('loser', '1h'), ctx.step('winner', () => 1)])
     void ctx.sleep('nap', '1h')
-    void ctx.step('last', () => new Promise(() => undefined))
   },
 }
 
