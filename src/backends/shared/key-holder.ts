@@ -2,11 +2,11 @@
  * An idempotency key is scoped to its queue, so a job can meet the key of an unrelated job. Every store reports that in
  * the result of the enqueue, because a caller inside a transaction could not read the holder afterwards.
  */
-import type { JobDefinition, JobId, JobState } from '../../core/job.ts'
+import type { JobDefinition } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
-import type { EnqueueResult, JobKind } from '../protocol/index.ts'
+import type { JobKind } from '../protocol/index.ts'
 
-type TypedJob = Pick<JobDefinition, 'type' | 'metadata'>
+export type TypedJob = Pick<JobDefinition, 'type' | 'metadata'>
 
 /** The type of a job that only stands for the key of a deleted job, whose own type is unknown (see `kept-keys.ts`). */
 export const DELETED_TYPE = 'holdfast.deleted'
@@ -16,9 +16,9 @@ export function kindOf({ type, metadata }: TypedJob): JobKind {
   return message === undefined ? { type } : { type, message }
 }
 
-/** Returns the result of a job whose idempotency key `holder` has. */
-export function keyHeldBy(job: TypedJob, holder: TypedJob, id: JobId, state: JobState): EnqueueResult {
+/** Returns the field that the result of `job` needs if `holder` has its idempotency key. It is empty for a duplicate. */
+export function conflictWith(job: TypedJob, holder: TypedJob): { readonly heldBy?: JobKind } {
   const [own, heldBy] = [kindOf(job), kindOf(holder)]
   const isDuplicate = heldBy.type === DELETED_TYPE || (heldBy.type === own.type && heldBy.message === own.message)
-  return isDuplicate ? { outcome: 'deduplicated', id, state } : { outcome: 'deduplicated', id, state, heldBy }
+  return isDuplicate ? {} : { heldBy }
 }

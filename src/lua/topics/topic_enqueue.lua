@@ -157,4 +157,5 @@ partition_queue.fill_heads()
 local retry_after_ms = admit_jobs.end_admission(admission, batch)
 local reply = { table.concat(batch.codes), batch.owner_ids, changed_partitions, retry_after_ms }
 if Variant.DEPENDENCIES then new_dependencies.store(reply) end
+enqueue_batch.add_holders(batch, reply)
 return reply

@@ -33,9 +33,8 @@ it.each([
   for (const create of creators) expect((await rejection(create)).message).toContain(problem)
 })
 
-it('handle() still ignores other third arguments', () => {
-  for (const extra of [0, 'text', { limiter: { max: 1 } }])
-    expect(handle(job, run, extra as never).needs).toBeUndefined()
+it('handle() ignores a third argument that is not an object', () => {
+  for (const extra of [0, 'text']) expect(handle(job, run, extra as never).needs).toBeUndefined()
 })
 
 it.each([

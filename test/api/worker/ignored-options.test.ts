@@ -17,7 +17,7 @@ const creators = {
 }
 
 it.each([
-  ['job', { retry: retry.none() }, `handle('charge'): unknown option "retry"; pass it to defineJob()`],
+  ['job', { retry: retry.none() }, `handle('charge').retry: unknown option; pass it to defineJob()`],
   ['job', { isolation: 'process' }, 'inThread()'],
   ['job', { size: 2 }, 'handleBatch()'],
   ['job', { delay: 1 }, 'enqueues the job'],

@@ -38,7 +38,8 @@ describe('job_enqueue', () => {
       ['n4', '0    k'],
       ['n5', '0    my key'],
     ] as const
-    expect(await queue.enqueue(...jobs)).toEqual(['qsqeedd', ['n3', 'i1'], ''])
+    const holders = ['n3', 'i1'].map((id) => [id, expect.stringMatching(/\ntype\n\n$/)])
+    expect(await queue.enqueue(...jobs)).toEqual(['qsqeedd', ['n3', 'i1'], '', '', null, holders])
     const before = await queue.digest()
     const sequence = (await queue.redis.hget(queue.key('meta'), 'sequence')) ?? ''
     expect(await queue.enqueue(...jobs)).toEqual(['eeeeedd', ['n3', 'i1'], ''])

@@ -5,20 +5,20 @@ import type { JobDefinition, JobId, JobState } from '../../../core/job.ts'
 import { EnqueueCode, EnqueueFlag } from '../../../lua/key-map/codes.ts'
 import { Sender } from '../../../lua/key-map/records.ts'
 import type { Variant } from '../../../lua/loader.ts'
-import type { EnqueueResult, Reply, Request } from '../../protocol/index.ts'
-import { keyHeldBy } from '../../shared/key-holder.ts'
+import type { EnqueueResult, JobKind, Reply, Request } from '../../protocol/index.ts'
+import { conflictWith, type TypedJob } from '../../shared/key-holder.ts'
 import { asUnknownOutcome, awaitAll, isNotDone, withPartialResults } from '../../shared/partial-outcome.ts'
+import { isArchivedDefinition, withInput } from '../archive/parts.ts'
 import { replyWordOf } from '../connection/errors.ts'
 import type { PrefixedBytes, RedisArgument, RedisReply } from '../connection/servers.ts'
 import { packRule } from '../deduplication/keys.ts'
 import { dependencyArguments, hasDependencies, hasParents, STATES } from '../dependencies/dependencies.ts'
 import type { QueueListener } from '../notify/wake.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
-import { decodeLetter, listOf, numberOf, optionalText, textOf } from '../reply.ts'
+import { bufferOf, decodeLetter, listOf, numberOf, optionalText, textOf } from '../reply.ts'
 import { holdArgument } from '../sequences/sequences.ts'
 import { BATCH, chunksOf, type QueueGroup, type RedisSession, splitJobId } from '../session.ts'
-import { packDefinition, packSpec } from './definition.ts'
-import { readJobs } from './read.ts'
+import { packDefinition, packSpec, unpackClaimed } from './definition.ts'
 
 export interface EnqueueContext {
   readonly session: RedisSession
@@ -32,7 +32,8 @@ export interface EnqueueContext {
  * An enqueue result, or a placeholder until the state of an existing job has been read. Null means that the job's own
  * id already exists. `unread` means that the job `id` already holds its key.
  */
-type PendingResult = EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId } | null
+type PendingResult =
+  EnqueueResult | { readonly outcome: 'unread'; readonly id: JobId; readonly heldBy?: JobKind } | null
 
 /** A `SendOrder` with a number for each job of the request, because the numbers of an outbox have gaps. */
 interface Numbering {
@@ -221,25 +222,40 @@ class QueueWriter {
 
   /** Fills in the results from the reply, which job_enqueue.lua describes. Returns the reply's flags. */
   private readReply(chunk: readonly PackedJob[], reply: RedisReply): string {
-    const [codeText, ownerIds, flags, retryAfterMs, ownerStates] = listOf(reply)
+    const [codeText, ownerIds, flags, retryAfterMs, ownerStates, holderPairs] = listOf(reply)
     const codes = textOf(codeText)
     const states = optionalText(ownerStates)
-    const owners = listOf(ownerIds).map((idInQueue, position): PendingResult => {
-      const id = `${this.queue}/${textOf(idInQueue)}`
-      if (states === null) return { outcome: 'unread', id }
-      return { outcome: 'deduplicated', id, state: decodeLetter(STATES, states[position]) ?? 'completed' }
-    })
+    const owners = listOf(ownerIds)
+    const holders = holderPairs === undefined ? null : readHolders(holderPairs)
+    let ownerPosition = 0
+    const duplicateOf = (job: JobDefinition, position: number): PendingResult => {
+      const idInQueue = textOf(owners[position])
+      const id = `${this.queue}/${idInQueue}`
+      // A throttle key outlives its job, so a resent job can meet its own key.
+      if (id === job.id) return null
+      const holder = job.idempotencyKey === null ? undefined : holders?.get(idInQueue)
+      const conflict = holder && conflictWith(job, holder)
+      if (states === null) return { outcome: 'unread', id, ...conflict }
+      return { outcome: 'deduplicated', id, state: decodeLetter(STATES, states[position]) ?? 'completed', ...conflict }
+    }
     chunk.forEach(({ index, job }, position) => {
       const code = codes[position]
-      const result = code === EnqueueCode.DEDUPLICATED ? (owners.shift() ?? null) : resultOf(job, code, retryAfterMs)
-      // A throttle key outlives its job, so a resent job can meet its own key.
-      if (code !== EnqueueCode.DEDUPLICATED || result === null) this.results[index] = result
-      else if (result.id === job.id) this.results[index] = null
-      // The holder of an idempotency key is read even if its state is known, because it may be of another kind.
-      else this.results[index] = job.idempotencyKey === null ? result : { outcome: 'unread', id: result.id }
+      this.results[index] =
+        code === EnqueueCode.DEDUPLICATED ? duplicateOf(job, ownerPosition++) : resultOf(job, code, retryAfterMs)
     })
     return textOf(flags)
   }
+}
+
+/** Returns the holders of idempotency keys by their id in the queue. A job that a full server has deleted is missing. */
+function readHolders(pairs: RedisReply): ReadonlyMap<string, TypedJob> {
+  const holders = new Map<string, TypedJob>()
+  for (const [id, reply] of listOf(pairs).map(listOf)) {
+    const head = bufferOf(reply)
+    const { type, options } = unpackClaimed(isArchivedDefinition(head) ? withInput(head) : head)
+    holders.set(textOf(id), { type, metadata: options.metadata ?? null })
+  }
+  return holders
 }
 
 /** Returns null for a job whose id already exists. */
@@ -259,28 +275,21 @@ const isFinal = (result: PendingResult): result is EnqueueResult => result !== n
 
 /** Fills in the results of jobs that already existed. A job that is gone by now is reported as completed. */
 async function withExistingJobs(
-  { session, statesOf }: EnqueueContext,
+  { statesOf }: EnqueueContext,
   results: readonly PendingResult[],
   jobs: readonly JobDefinition[],
 ): Promise<readonly EnqueueResult[]> {
-  const [holderIds, otherIds]: [JobId[], JobId[]] = [[], []]
-  const isKeyHeld = (job: JobDefinition, result: PendingResult): boolean =>
-    result !== null && job.idempotencyKey !== null
-  for (const [index, job] of jobs.entries()) {
-    const result = results[index] ?? null
-    if (!isFinal(result)) (isKeyHeld(job, result) ? holderIds : otherIds).push(result?.id ?? job.id)
-  }
-  const [holders, states] = await Promise.all([readJobs(session, holderIds, 'plain'), statesOf(otherIds)])
-  let [nextHolder, nextState] = [0, 0]
-  return jobs.map((job, index): EnqueueResult => {
-    const result = results[index] ?? null
+  const idAt = (index: number): JobId => results[index]?.id ?? jobs[index]?.id ?? ''
+  const states = await statesOf(results.flatMap((result, index) => (isFinal(result) ? [] : idAt(index))))
+  let next = 0
+  return results.map((result, index) => {
     if (isFinal(result)) return result
-    const id = result?.id ?? job.id
-    if (!isKeyHeld(job, result))
-      return { outcome: result === null ? 'created' : 'deduplicated', id, state: states[nextState++] ?? 'completed' }
-    const holder = holders[nextHolder++]?.job
-    // A holder that is gone is known only if this request has created it.
-    return keyHeldBy(job, holder ?? jobs.find((each) => each.id === id) ?? job, id, holder?.state ?? 'completed')
+    return {
+      ...result,
+      outcome: result === null ? 'created' : 'deduplicated',
+      id: idAt(index),
+      state: states[next++] ?? 'completed',
+    }
   })
 }
 

@@ -130,4 +130,28 @@ local function write(batch)
   if Variant.ORDERED then send_order.save(batch.order) end
 end
 
-return { count_jobs = count_jobs, parse_spec = parse_spec, read = read, add_options = add_options, write = write }
+-- Adds the `holders` of job_enqueue.lua to the reply, after the writes. A later call could not read them reliably,
+-- because a holder may finish and be deleted at any time.
+local function add_holders(batch, reply)
+  if #batch.owner_ids == 0 or not next(batch.idempotency_owners) then return end
+  local holders, is_read = {}, {}
+  for index = 1, #batch.ids do
+    local spec = batch.codes[index] == EnqueueCode.DEDUPLICATED and batch.specs[index]
+    local id = spec and batch.idempotency_owners[spec.idempotency_key]
+    if id and not is_read[id] then
+      is_read[id] = true
+      local definition = redis.call('HGET', Key.definitions, id)
+      if definition then table.insert(holders, { id, Definition.without_payload(definition) }) end
+    end
+  end
+  reply[4], reply[5], reply[6] = reply[4] or '', reply[5] or false, holders
+end
+
+return {
+  count_jobs = count_jobs,
+  parse_spec = parse_spec,
+  read = read,
+  add_options = add_options,
+  write = write,
+  add_holders = add_holders,
+}

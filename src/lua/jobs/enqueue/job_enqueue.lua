@@ -20,6 +20,7 @@
 --!   flags           any number of `EnqueueFlag`
 --!   retry_after_ms  when rate-limited jobs may be sent again
 --!   owner_states    a `StateCode` per owner, in the deduplication variant only
+--!   holders         the id and the `Definition`, without its payload, of each stored owner of an idempotency key
 
 local bulk = require('lib/bulk')
 local clock = require('lib/clock')
@@ -243,4 +244,5 @@ if Variant.ORDERED then join_sequences.check_keys() end
 
 local reply = Variant.DEDUPLICATION and enqueue_with_deduplication(batch, queue) or enqueue(batch, queue)
 if Variant.DEPENDENCIES then new_dependencies.store(reply) end
+enqueue_batch.add_holders(batch, reply)
 return reply

@@ -192,6 +192,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     await queue.upsertJobScheduler('nightly', { pattern: '0 3 * * *', tz: 'Asia/Tokyo', limit: 3, startDate }, template)
     await queue.upsertJobScheduler('dialect', { pattern: '0 9 * * 1/2', tz: 'UTC', startDate }, template)
     await queue.upsertJobScheduler('local', { pattern: '7 3 * * *', startDate }, template)
+    await queue.upsertJobScheduler('spring', { pattern: '0 0 9 ? * 2', tz: 'UTC', startDate }, template)
     await queue.upsertJobScheduler('due', { every: HOUR }, { name: 'poll' })
     await queue.upsertJobScheduler('fast', { every: 100 }, { name: 'fast' })
     const original = Object.fromEntries((await queue.getJobSchedulers()).map(({ key, next }) => [key, next ?? 0]))
@@ -202,7 +203,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     const moved = await runImport('--move')
     expect(summarize(moved.skipped)).toEqual(['schedule fast 1'])
     expect(summarize(moved.warnings)).toEqual(['timeZone report 1'])
-    const { nightly = 0, due = 0, dialect, local } = original
+    const { nightly = 0, due = 0, dialect, local, spring } = original
     expect(await hf.schedules()).toMatchObject([
       { id: 'work:dialect', nextAt: dialect },
       { id: 'work:due', type: 'poll', everyMs: HOUR, nextAt: due + HOUR },
@@ -216,6 +217,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
         nextAt: nightly,
         endAt: nightly + 48 * HOUR,
       },
+      { id: 'work:spring', cron: '0 0 9 * * 2', nextAt: spring },
     ])
     expect((await hf.list()).jobs.map(({ type }) => type)).toEqual(['poll'])
     expect((await queue.getJobSchedulers()).map(({ key }) => key)).toEqual(['fast'])
@@ -229,6 +231,14 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     await queue.add('step', 2, { jobId: 'sync', timestamp: 2 })
     expect(summarize((await runImport('--move')).skipped)).toEqual(['idTaken step 1'])
     expect(await queue.count()).toBe(1)
+  })
+
+  it('skips a job whose id is the idempotency key of another type, and imports the others', async () => {
+    const queue = app.queue(prefix, 'work')
+    for (const jobId of ['taken', 'free']) await queue.add('step', {}, { jobId })
+    await hf.enqueue('other', {}, { queue: 'work', idempotencyKey: 'taken' })
+    expect(summarize((await runImport('--move')).skipped)).toEqual(['idTaken step 1'])
+    expect((await queue.getJobs()).map(({ id }) => id)).toEqual(['taken'])
   })
 
   it('dead-letters a failed job that an interrupted import had only stored', async () => {

@@ -282,6 +282,9 @@ describe('a nearly full server', () => {
     await hf.retryNow(slow.id)
     await work()
     await archiveAll(backend)
+    await expect(hf.enqueue('other', 1, { idempotencyKey: 'once' })).rejects.toMatchObject({
+      details: { jobId: keyed },
+    })
     await limitTo(1)
     await hf.maintain()
     await expect(backend.archive.turnOff()).rejects.toMatchObject({ code: 'STORE_FULL' })
