@@ -42,7 +42,7 @@ describe('job_enqueue', () => {
     expect(await queue.enqueue(...jobs)).toEqual(['qsqeedd', ['n3', 'i1'], '', '', null, holders])
     const before = await queue.digest()
     const sequence = (await queue.redis.hget(queue.key('meta'), 'sequence')) ?? ''
-    expect(await queue.enqueue(...jobs)).toEqual(['eeeeedd', ['n3', 'i1'], ''])
+    expect(await queue.enqueue(...jobs)).toEqual(['eeeeedd', ['n3', 'i1'], '', '', null, holders])
     // Unused sequence numbers are harmless.
     await queue.redis.hset(queue.key('meta'), { sequence })
     expect(await queue.digest()).toBe(before)
