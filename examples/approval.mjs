@@ -18,7 +18,7 @@ const refunder = handle(refund, async ({ order, euros }, ctx) => {
   // Generate random values in a step, so that every run sees the same value.
   const secret = await ctx.step('secret', () => randomUUID())
   await ctx.step('ask', () =>
-    console.log(`mail to the manager: please decide at ${origin}/${ctx.jobId}?secret=${secret}`),
+    console.log(`mail to the manager: please decide at ${origin}/${ctx.recordId}?secret=${secret}`),
   )
   const answer = await ctx.waitFor('decision', { timeout: '3d' })
   if (answer === undefined) return 'the approval timed out'

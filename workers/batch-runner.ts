@@ -20,11 +20,12 @@ export async function runBatch(
 ): Promise<BatchOutcome> {
   const items: BatchItem[] = []
   const rejections = messages.map(
-    ([id, attempt, metadata, concurrencyKey, input, isEncoded, startBefore, progress]) => {
+    ([recordId, attempt, metadata, concurrencyKey, sent, isEncoded, startBefore, progress, id = recordId]) => {
       try {
         requireBeforeDeadline(startBefore)
         const lastProgress = fromCloneable(progress)
-        items.push({ id, attempt, metadata, concurrencyKey, lastProgress, input: decodeInput({ input, isEncoded }) })
+        const input = decodeInput({ input: sent, isEncoded })
+        items.push({ id, recordId, attempt, metadata, concurrencyKey, lastProgress, input })
         return null
       } catch (error) {
         return toHandlerFailure(error)

@@ -14,8 +14,10 @@ import { workflowInBatch } from './workflow.ts'
  * `complete()`.
  */
 export interface BatchJob<Input = unknown, Output = unknown> {
-  /** The id of the job. */
+  /** The id of the job. Like `ctx.jobId`, it stays the same in a redrive. */
   readonly id: JobId
+  /** The id of the job's record, as in `ctx.recordId`. */
+  readonly recordId: JobId
   /** The validated input. */
   readonly input: Input
   /** Attempt number, starting at 1. */

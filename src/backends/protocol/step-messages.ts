@@ -58,8 +58,8 @@ export const signalsAfter = (
 export const LAST_CHECKPOINT = 2 ** 14 - 1
 
 /**
- * Takes the place of a replay's id under a dead sub-job whose caller starts the call again. No job continues such a
- * sub-job.
+ * Takes the place of a replay's id under a dead letter that is closed although no job continues it: a sub-job whose
+ * caller starts the call again, or a job that was cancelled afterwards.
  */
 export const WITH_CALLER = 'caller'
 export const isOwnReplay = (id: JobId): boolean => id !== WITH_CALLER

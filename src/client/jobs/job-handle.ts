@@ -35,7 +35,8 @@ export interface JobHandle<Output = unknown> {
   readonly state: JobState
   /**
    * Waits for the job to finish and returns its output. `timeout` defaults to 60 s. Any number of callers can wait, in
-   * any process. Callers that use the same client share their requests to the store.
+   * any process. Callers that use the same client share their requests to the store. After a redrive, it waits for the
+   * new job.
    *
    * Rejects with JOB_DEAD or JOB_CANCELLED if the job did not complete, and `details.failure` then contains the
    * failure. Rejects with RESULT_TIMEOUT if the timeout passes, and `details.state` then contains the job's state.

@@ -63,6 +63,7 @@ it('pause and resume apply to one key, and keys lists it page by page', async ()
   expect(await json('resume', 'api', `--key=${key}`)).toMatchObject({ queue: 'api', key, paused: false })
   expect(await text('keys', 'api')).not.toContain('paused')
   await text('pause', 'api', '--for', '2h')
+  expect(await text('pause', 'api', '--for', '1m')).toContain('keeps its longer pause')
   expect(await text('queues')).toContain('resumes in 2 h')
 })
 

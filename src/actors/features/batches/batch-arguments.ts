@@ -12,7 +12,10 @@ import type { BatchContext, BatchJob } from '../../../definitions/batch-handler.
 import type { JobContext, JobLogger } from '../../../definitions/job-context.ts'
 import type { ErrorTraits } from '../../pool/error-traits.ts'
 
-export type BatchItem = Pick<BatchJob, 'id' | 'input' | 'attempt' | 'metadata' | 'concurrencyKey' | 'lastProgress'>
+export type BatchItem = Pick<
+  BatchJob,
+  'id' | 'recordId' | 'input' | 'attempt' | 'metadata' | 'concurrencyKey' | 'lastProgress'
+>
 
 /** The outcome of one job. `omitted` describes the parts of the output that a thread could not send. */
 export type Mark = readonly [output: unknown, failure?: Failure | undefined, omitted?: OmittedOutput | null]
@@ -39,7 +42,7 @@ export async function callBatch(
     const mark = (outcome: Mark): void => {
       // An error in a callback that outlives the handler would crash the process.
       if (isFinished)
-        context.log.warn({ code: 'BATCH_MARK_LATE' satisfies UnlimitedCode, job_id: item.id }, LATE_MARK_WARNING)
+        context.log.warn({ code: 'BATCH_MARK_LATE' satisfies UnlimitedCode, job_id: item.recordId }, LATE_MARK_WARNING)
       else if (marks[index] === null) marks[index] = outcome
       else throw alreadyMarkedError(item.id)
     }
@@ -65,6 +68,7 @@ const alreadyMarkedError = (jobId: string): HoldfastError =>
 
 class HandlerJob implements BatchJob {
   readonly id: BatchJob['id']
+  readonly recordId: BatchJob['recordId']
   readonly input: unknown
   readonly attempt: number
   readonly metadata: BatchJob['metadata']
@@ -81,6 +85,7 @@ class HandlerJob implements BatchJob {
     failureOf: (error: unknown) => Failure,
   ) {
     this.id = item.id
+    this.recordId = item.recordId
     this.input = item.input
     this.attempt = item.attempt
     this.metadata = item.metadata
@@ -97,7 +102,7 @@ class HandlerJob implements BatchJob {
       (level: keyof JobLogger): JobLogger['info'] =>
       (...args) => {
         const { fields, message } = loggedLine(...fieldsFirst(args))
-        this.#context.log[level]({ job_id: this.id, ...fields }, message)
+        this.#context.log[level]({ job_id: this.recordId, ...fields }, message)
       }
     const [trace, debug, info] = [logAt('trace'), logAt('debug'), logAt('info')]
     return { trace, debug, info, warn: logAt('warn'), error: logAt('error'), fatal: logAt('fatal') }
@@ -146,7 +151,7 @@ function batchContextOf(context: JobContext<unknown>): BatchContext<unknown> {
 
 /** How the jobs of a batch travel to a handler thread or process. Tuples are cheaper to clone than objects. */
 export type ItemMessage = readonly [
-  id: BatchItem['id'],
+  recordId: BatchItem['recordId'],
   attempt: number,
   metadata: BatchItem['metadata'],
   concurrencyKey: string | null,
@@ -157,4 +162,6 @@ export type ItemMessage = readonly [
   startBefore: number | null,
   /** In cloneable form. */
   lastProgress: unknown,
+  /** Set only in a redrive. */
+  firstId: BatchItem['id'] | undefined,
 ]

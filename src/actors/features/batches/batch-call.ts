@@ -9,7 +9,7 @@ import type { InContext } from '../../../core/async-context.ts'
 import { sharedMonotonic } from '../../../core/clock.ts'
 import type { HoldfastError } from '../../../core/errors.ts'
 import { type Failure, failureClass, type Payload } from '../../../core/job.ts'
-import { ownMetadata } from '../../../core/origin.ts'
+import { firstIdOf, isSuccessor, ownMetadata } from '../../../core/origin.ts'
 import { fromCloneable, toCloneable } from '../../../core/values/structured-clone.ts'
 import type { Handler, InlineHandler, ThreadHandler } from '../../../definitions/handler.ts'
 import { type AttemptEnvironment, inJobContext, storedLogLevel } from '../../attempt/attempt.ts'
@@ -220,8 +220,9 @@ function sharedFailure(failure: Failure, size: number): Failure {
 }
 
 function toBatchItem({ owner: { job, lastProgress }, input }: BatchMember): BatchItem {
-  const { id, attempt, concurrencyKey = null } = job
-  return { id, input, attempt, metadata: ownMetadata(job.metadata), concurrencyKey, lastProgress }
+  const { id: recordId, attempt, concurrencyKey = null } = job
+  const metadata = ownMetadata(job.metadata)
+  return { id: firstIdOf(job), recordId, input, attempt, metadata, concurrencyKey, lastProgress }
 }
 
 function toMiddlewareItem(member: BatchMember): BatchItem {
@@ -245,6 +246,7 @@ function toItemMessage({ owner: { job, deadlineInMs, lastProgress }, input, isSe
     isSentEncoded,
     startBefore,
     lastProgress === undefined ? undefined : toCloneable(lastProgress),
+    isSuccessor(job) ? firstIdOf(job) : undefined,
   ]
 }
 

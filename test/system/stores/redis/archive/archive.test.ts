@@ -5,8 +5,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { auditBucket, listBuckets } from '#dist/src/backends/redis/archive/buckets.js'
 import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
-import { FailedOrders } from '../../../../support/order-recovery.ts'
 import { checkedHealth } from '../../../../support/health.ts'
+import { FailedOrders } from '../../../../support/order-recovery.ts'
 import {
   archiveAll,
   archiveKeys,
@@ -16,6 +16,7 @@ import {
   storeOf,
 } from '../../../../support/redis/archive/support.ts'
 import { openBackend } from '../../../../support/redis/support.ts'
+import { followOrders } from '../../../../support/redriven-orders.ts'
 import { RedisServer } from '../../../../support/servers/redis-server.ts'
 import { captureWarnings } from '../../../../support/warnings.ts'
 import { redisUser } from '../../../servers/documented-grants.ts'
@@ -317,4 +318,14 @@ test('failed orders are recovered from the archive', async () => {
   const orders = await new FailedOrders().fail(hf)
   expect(await archiveAll(backend)).toBeGreaterThanOrEqual(Object.keys(orders.ids).length)
   await orders.recover(hf)
+})
+
+test('the first id reaches a redrive, and needed jobs are spared, although finished jobs are archived', async () => {
+  const { hf, backend } = await open()
+  let archivedCount = 0
+  await followOrders(hf, async () => {
+    archivedCount += await archiveAll(backend)
+    return hf
+  })
+  expect(archivedCount).toBeGreaterThan(0)
 })

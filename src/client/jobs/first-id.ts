@@ -1,0 +1,71 @@
+/**
+ * Keeps the first id as the address of a job that was redriven. A replay that keeps the keys of its source is
+ * called its successor. Calls that act on the work follow successors, and no other replay.
+ */
+import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { isOwnReplay, type StoredJob } from '../../backends/protocol/index.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { isSuccessor } from '../../core/origin.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
+import { addressTrigger } from '../../rules/steps/sub-jobs.ts'
+import { createDependencies } from '../dependencies/parents.ts'
+import { readWithTriggers } from '../dependencies/relatives.ts'
+import { isFailed } from '../dependencies/replay-chain.ts'
+import { BATCH_SIZE } from './list-pages.ts'
+
+type Job = Pick<StoredJob, 'id' | 'state'>
+
+/** `state` is null once the job has been deleted. */
+export interface Successor {
+  readonly id: JobId
+  readonly state: Job['state'] | null
+}
+
+/** Pins the sources of the successors among these jobs. Call it before the enqueue, so that no purge comes between. */
+export async function pinSources(jobs: readonly JobDefinition[], backend: BackendActor): Promise<void> {
+  const pins = jobs.flatMap((job) =>
+    job.replayOf !== null && isSuccessor(job) ? { parent: job.replayOf, child: addressTrigger(job.id) } : [],
+  )
+  await createDependencies(pins, backend)
+}
+
+/** Returns the successors of each failed job that has any, oldest first. Other states cost no store call. */
+export async function readSuccessors(
+  jobs: readonly Job[],
+  backend: BackendActor,
+): Promise<ReadonlyMap<JobId, readonly Successor[]>> {
+  const successors = new Map<JobId, readonly Successor[]>()
+  const failedIds = jobs.flatMap(({ id, state }) => (isFailed(state) ? id : []))
+  for (const ids of batchesOf(failedIds, BATCH_SIZE)) {
+    const { replays } = await backend.ask('job.replays', { ids })
+    const replayed = ids
+      .map((id, index) => ({ source: id, replayIds: replays[index]?.filter(isOwnReplay) ?? [] }))
+      .filter(({ replayIds }) => replayIds.length > 0)
+    const involved = new Set(replayed.flatMap(({ source, replayIds }) => [source, ...replayIds]))
+    const records = new Map((await readWithTriggers([...involved], backend)).map((job) => [job.id, job]))
+    for (const { source, replayIds } of replayed) {
+      const found = replayIds.flatMap((id): Successor[] => {
+        const replay = records.get(id)
+        if (replay !== undefined) return isSuccessor(replay) ? [{ id, state: replay.state }] : []
+        // Only the pin shows what kind of replay a deleted job was.
+        return records.get(source)?.children?.ids.includes(addressTrigger(id)) ? [{ id, state: null }] : []
+      })
+      if (found.length > 0) successors.set(source, found)
+    }
+  }
+  return successors
+}
+
+/** Follows the newest successors of each job, as far as they are stored. A job without one stands for itself. */
+export async function followSuccessors(jobs: readonly Job[], backend: BackendActor): Promise<readonly Job[]> {
+  const successors = await readSuccessors(jobs, backend)
+  const nextBySource = new Map<JobId, Job>()
+  for (const [source, found] of successors) {
+    const { id, state } = found.at(-1) as Successor
+    if (state !== null) nextBySource.set(source, { id, state })
+  }
+  if (nextBySource.size === 0) return jobs
+  const latest = await followSuccessors([...nextBySource.values()], backend)
+  const latestBySource = new Map([...nextBySource.keys()].map((source, index) => [source, latest[index]]))
+  return jobs.map((job) => latestBySource.get(job.id) ?? job)
+}
