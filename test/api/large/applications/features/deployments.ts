@@ -43,6 +43,8 @@ function startViewer(run: Run, jobId: string): void {
   )
 }
 
+export const hasChangedCode = (run: Run): boolean => state(run).visits.size > 0
+
 /** Some of the steps in any order, with the sleep somewhere among them. */
 const version = fc.tuple(fc.shuffledSubarray([...REPORTING_STEPS, 'c', 'd']), fc.nat(4)).map(([steps, index]) => {
   return [...steps.slice(0, index), 'sleep', ...steps.slice(index)]

@@ -5,6 +5,7 @@ import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, type Setting, type Statement } from '../feature.ts'
 import type { Execution, Run } from '../run.ts'
+import { hasChangedCode } from './deployments.ts'
 
 const state = perRun(() => ({
   children: true,
@@ -29,12 +30,14 @@ export const wasReplayedWithoutParents = (run: Run, job: Job): boolean =>
 
 export const replaysChildren = (run: Run): boolean => state(run).children
 
-/** The operator waits as long as a sub-job of the dead letter is unfinished. */
+/** The operator waits as long as a sub-job of the dead letter is unfinished. The hooks here undo nothing. */
 async function replay(run: Run, jobId: string, options: ReplayOptions): Promise<{ readonly id: string }> {
   for (;;) {
     try {
       return await run.hf.replay(jobId, options)
     } catch (error) {
+      if (isHoldfastError(error) && error.details.field === 'afterHook' && options.afterHook === undefined)
+        return replay(run, jobId, { ...options, afterHook: 'resume' })
       const isSubJobBusy = isHoldfastError(error) && error.code === 'INVALID_STATE' && error.details.jobId !== jobId
       if (!isSubJobBusy || run.isOver) throw error
     }
@@ -53,13 +56,15 @@ async function replayWhenDead(run: Run, { jobId, work }: Execution, delayMs: num
   const { children, deadLettered, resumedFrom } = state(run)
   deadLettered.add(work)
   await run.sleep(delayMs)
-  const { id } = await replay(run, jobId, { children, resume }).catch((error: unknown) => {
+  // A deployment may remove or move the last finished step.
+  const options: ReplayOptions = { children, resume, ...(resume && hasChangedCode(run) && { afterHook: 'resume' }) }
+  const { id } = await replay(run, jobId, options).catch((error: unknown) => {
     // With short retention, a replay whose parents have expired is rejected. The operator then accepts the loss.
     const hasExpired = isHoldfastError(error) && error.code === 'RESULT_NOT_KEPT'
     if (!hasExpired || run.connectOptions.retention === undefined) throw error
     run.log(`the replay of ${run.label(jobId)} is rejected: ${error.message}`)
     state(run).replayedWithoutParents.add(work)
-    return replay(run, jobId, { children, resume, allowMissingParents: true })
+    return replay(run, jobId, { ...options, allowMissingParents: true })
   })
   run.log(`${run.label(jobId)} is replayed as ${run.label(id, work)}`)
   if (resume) resumedFrom.set(id, jobId)
