@@ -9,6 +9,9 @@ import { type HoldfastError, invalidArgument } from '../core/errors.ts'
 /** A caller's transaction, adapted for `enqueueTx`. */
 export type CallerTransaction = SynchronousTransaction | AsynchronousTransaction
 
+/** Marks a `CallerTransaction` that is passed on in place of the library's own transaction. */
+export const ADAPTED = Symbol('adapted')
+
 export interface SynchronousTransaction {
   readonly dialect: Dialect
   readonly isSynchronous: true
@@ -18,6 +21,7 @@ export interface SynchronousTransaction {
 }
 
 export interface AsynchronousTransaction {
+  readonly [ADAPTED]?: true
   readonly dialect: Dialect
   readonly isSynchronous: false
   /** Throws INVALID_ARGUMENT when the library knows that no transaction is open. */

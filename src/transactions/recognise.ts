@@ -1,7 +1,7 @@
 /** Selects the adapter for a caller's transaction. Libraries are detected by the shape of their objects. */
 import type { TransactionHandle, TransactionRows, TransactionValue } from '../backends/transactional.ts'
 import { show } from '../core/options/config.ts'
-import { type Adapter, type CallerTransaction, memberOf, methodOf, refuse } from './caller-transaction.ts'
+import { ADAPTED, type Adapter, type CallerTransaction, memberOf, methodOf, refuse } from './caller-transaction.ts'
 import { adaptKnex } from './knex.ts'
 import { adaptKysely } from './kysely.ts'
 import { adaptPg } from './pg.ts'
@@ -24,6 +24,7 @@ const adaptClient: Adapter = (value) => adaptWithFirst(DRIVER_ADAPTERS, value)
 
 /** Adapts a caller's transaction. Throws INVALID_ARGUMENT if the value is not a transaction of a supported library. */
 export function recogniseTransaction(value: unknown): CallerTransaction {
+  if (Object.hasOwn(Object(value), ADAPTED)) return value as CallerTransaction
   const adapted = adaptWithFirst(WRAPPER_ADAPTERS, value) ?? adaptDrizzle(value) ?? adaptClient(value)
   if (adapted !== null) return adapted
   throw refuse(

@@ -7,7 +7,7 @@ import { refuse } from './caller-transaction.ts'
 
 const PROBE = 'SAVEPOINT holdfast_probe; RELEASE SAVEPOINT holdfast_probe'
 const NO_TRANSACTION = '25P01'
-const FAILED_TRANSACTION = '25P02'
+export const FAILED_TRANSACTION = '25P02'
 
 export const NONE_IS_OPEN = 'no transaction is open on this connection; run BEGIN first'
 export const HAS_FAILED = 'the transaction has failed and can only be rolled back'

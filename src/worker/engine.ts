@@ -100,6 +100,7 @@ export interface Engine extends ActorServices {
     ...args: [...Parameters<AttemptEnvironment['enqueue']>, workerMiddleware?: readonly Middleware[]]
   ) => ReturnType<AttemptEnvironment['enqueue']>
   readonly publish: PublishEvent
+  readonly joinedWrites: AttemptEnvironment['joinedWrites']
   /** Builds the job of an entity's message, and runs the `enqueue` hooks of exactly this middleware. */
   readonly prepareMessage: (message: OutgoingMessage, middleware: readonly Middleware[]) => JobDefinition
   readonly limits: AttemptEnvironment['limits']
@@ -129,15 +130,16 @@ export interface WorkerEngine extends Engine {
 
 /** Returns the services of an attempt that depend on the middleware of the client and of the worker. */
 export function bindMiddleware(
-  { middleware: ofClient, enqueue, subJobs }: Engine,
+  { middleware: ofClient, enqueue, joinedWrites, subJobs }: Engine,
   { middleware: ofWorker }: WorkerSettings,
-): Pick<AttemptEnvironment, 'middleware' | 'enqueue' | 'subJobs'> {
+): Pick<AttemptEnvironment, 'middleware' | 'enqueue' | 'joinedWrites' | 'subJobs'> {
   const middleware = withHook([...ofClient, ...ofWorker], 'run')
   const workerMiddleware = withHook(ofWorker, 'enqueue')
-  if (workerMiddleware.length === 0) return { middleware, enqueue, subJobs }
+  if (workerMiddleware.length === 0) return { middleware, enqueue, joinedWrites, subJobs }
   return {
     middleware,
     enqueue: (job, input, options, caller) => enqueue(job, input, options, caller, workerMiddleware),
+    joinedWrites: { ...joinedWrites, enqueue: (tx, request) => joinedWrites.enqueue(tx, { ...request, workerMiddleware }) },
     subJobs: { ...subJobs, prepare: (caller, request) => subJobs.prepare(caller, { ...request, workerMiddleware }) },
   }
 }

@@ -3,7 +3,8 @@
 import { encodeValue } from '../../backends/codec.ts'
 import type { EnqueueResult } from '../../backends/protocol/index.ts'
 import { delay, type Timers } from '../../core/clock.ts'
-import type { Caller, JobId } from '../../core/job.ts'
+import { EVENT_TYPE } from '../../core/event-names.ts'
+import type { Caller, JobDefinition, JobId } from '../../core/job.ts'
 import {
   type EventDefinition,
   type EventKey,
@@ -17,7 +18,7 @@ import { defineJob } from '../../definitions/job-definition.ts'
 import type { Transaction } from '../../transactions/caller-transaction.ts'
 import { prepareJob, toTarget } from '../jobs/enqueue.ts'
 import { accepted } from '../jobs/enqueue-errors.ts'
-import { type EnqueueTxContext, enqueueTx, throughTransaction } from '../jobs/enqueue-tx.ts'
+import { type EnqueueTxContext, type EnqueueTxRequest, enqueueTx, throughTransaction } from '../jobs/enqueue-tx.ts'
 import type { Overdraft } from '../jobs/overdraft.ts'
 import { asUndelivered, type EventDelivery } from './event-delivery.ts'
 
@@ -89,11 +90,12 @@ export class EventSender {
       }
       return throughTransaction(this.#context.backend, transaction, { writeSync: fail, writeAsync: async () => fail() })
     }
-    return enqueueTx(this.#context, transaction, {
-      ...request,
-      job: { ...defineJob(event.name), input: event.value },
-      adapt: (job) => asUndelivered({ ...job, type: request.job }),
-    }).then((result) => {
+    return this.sendTx(transaction, { ...request, job: { ...defineJob(event.name), input: event.value } })
+  }
+
+  sendTx(transaction: unknown, { job, input, options }: EnqueueTxRequest): Promise<SentEvent> {
+    const adapt = (prepared: JobDefinition): JobDefinition => asUndelivered({ ...prepared, type: EVENT_TYPE })
+    return enqueueTx(this.#context, transaction, { job, input, options, adapt }).then((result) => {
       // After a failure, such as a closed client, workers deliver the event.
       this.#deliverAfterCommit(result.id).catch(() => undefined)
       return toSent(result)

@@ -110,6 +110,10 @@ export class StreamOperations {
     }).then(firstPosition)
   }
 
+  async create(stream: string): Promise<void> {
+    await this.#open(stream, {}).log.reopen()
+  }
+
   publishManyTx(transaction: unknown, stream: string, events: readonly NewStreamEvent[]) {
     return publishTx(this.#context, transaction, () => {
       const { log } = this.#open(stream, {})

@@ -43,18 +43,16 @@ export interface EnqueueKey {
 export class EnqueueKeys {
   readonly #occurrences = new Map<string, number>()
 
-  constructor(private readonly stepKey: string) {}
-
-  /** Returns null if the job is invalid. The enqueue then reports why. */
+  /** The caller prefixes the keys with that of the step. Returns null if the job is invalid. The enqueue then reports why. */
   next(enqueue: StepEnqueue, payloadBytesMax: number): EnqueueKey | null {
     try {
       const { digest, debounceDigest } = digestsOf(enqueue, payloadBytesMax)
       const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
       this.#occurrences.set(digest, occurrence)
-      const key = `${this.stepKey}:${digest}:${occurrence}`
+      const key = `${digest}:${occurrence}`
       return debounceDigest === null
         ? { key }
-        : { key, debounce: { marker: `${this.stepKey}:${debounceDigest}`, digest } }
+        : { key, debounce: { marker: debounceDigest, digest } }
     } catch {
       return null
     }

@@ -1,17 +1,18 @@
 /** Tests `ctx.transaction`, which runs a step inside a database transaction of the application. */
 import { defineJob, handle, inThread, type JobContext, retry, type WorkerOptions } from 'holdfast'
-import { pino } from 'pino'
 import { describe, expect, it } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { LeaseRef, Request } from '#dist/src/backends/protocol/index.js'
-import { rejection, within } from '../../support/event.ts'
+import { gate, rejection, within } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import { release, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
-import { captureWarnings } from '../../support/warnings.ts'
 
 const MODULE = new URL('../../support/handlers/steps/books.mjs', import.meta.url)
-const PUBLISHES = new URL('../../support/handlers/steps/publishes.mjs', import.meta.url)
+const JOINS = new URL('../../support/handlers/steps/joins.mjs', import.meta.url)
+const joinsModule = await import(JOINS.href)
+const joins = joinsModule.default
+const flow = defineJob<unknown>('flow', { workflow: { stepRetry: retry.immediate(2) } })
 const books = await import(MODULE.href)
 const task = defineJob<unknown>('task', { retry: retry.immediate(3) })
 const LEASE_MS = 60_000
@@ -75,27 +76,55 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect(output).toEqual(['stopped', 'booked'])
     })
 
-    it('warns of ctx.enqueue inside a transaction, but not inside a step', async () => {
-      const lines: { code?: string; step?: string }[] = []
-      const logger = pino({ level: 'warn' }, { write: (line: string) => lines.push(JSON.parse(line)) })
-      const hf = await harness().connect({ logger })
-      await hf.enqueue(task, 1)
-      const handler = handle(task, async (_, { step, transaction, enqueue }) => {
-        await step('plain', () => enqueue('other', 1, { queue: 'other' }))
-        await transaction('book', () => void enqueue('other', 2, { queue: 'other' }))
+    const joining = (where: string) => (where === 'inline' ? handle(flow, joins) : inThread(flow, JOINS, { isolation: where as never }))
+    /** Runs `joins.mjs`. Returns the job, and what its transaction has stored. */
+    const runJoins = async (where: string, input: object) => {
+      const hf = await harness().connect()
+      const { id } = await hf.enqueue(flow, { url: harness().store.url, ...input })
+      const context = {}
+      const options = { context, transaction: (work: never) => joinsModule.transaction(work, context) }
+      await hf.runUntilEmpty({ handlers: [joining(where)], concurrency: 1, ...options })
+      const jobs = (await hf.list({ queue: 'shipping' })).jobs
+      const events = await hf.stream('orders').read()
+      const { deduplicated: hasEvent } = await hf.sendEvent(joinsModule.paid, 'order', 0)
+      const inputs = await Promise.all(jobs.map(async (job) => (await hf.get(job.id))?.input))
+      return { job: await hf.get(id), stored: [inputs, events.map(({ value }) => value), hasEvent] }
+    }
+
+    for (const where of ['inline', 'thread', 'process']) {
+      it(`${where}: commits the enqueue, publish and event of a transaction with its last try`, async () => {
+        const { job, stored } = await runJoins(where, { failsOnce: true })
+        expect([job?.state, stored]).toEqual(['completed', [['order'], ['order'], true]])
       })
-      await hf.runUntilEmpty({ handlers: [handler], transaction: open })
-      expect(lines.filter(({ code }) => code === 'ENQUEUE_OUTSIDE_TRANSACTION')).toMatchObject([{ step: 'book' }])
+
+      it.each(['throws', 'invalid call'])(`${where}: rolls its calls back (%s)`, async (failure) => {
+        const { job, stored } = await runJoins(where, { failure })
+        expect([job?.state, stored]).toEqual(['dlq', [[], [], false]])
+      })
+    }
+
+    it('makes a call that follows the function only if the transaction has committed', async () => {
+      const late: Promise<unknown>[] = []
+      const { output } = await run(async (ctx) => {
+        const end = gate()
+        for (const name of ['commits', 'fails'])
+          await ctx
+            .transaction(name, () => {
+              late.push(end.passed.then(() => ctx.enqueue('ship', name, { queue: 'shipping' })))
+              if (name === 'fails') throw new Error(name)
+            })
+            .catch(() => null)
+        end.open()
+        return (await Promise.allSettled(late)).map(({ status }) => status)
+      })
+      expect(output).toEqual(['fulfilled', 'rejected'])
     })
 
-    it.each(['inline', 'thread'])('warns of ctx.publish inside a transaction (%s)', async (where) => {
-      const { logger, withCode } = captureWarnings()
-      const hf = await harness().connect({ logger })
-      await hf.enqueue(task, harness().store.url)
-      const { default: publishes } = await import(PUBLISHES.href)
-      const handler = where === 'inline' ? handle(task, publishes) : inThread(task, PUBLISHES)
-      await hf.runUntilEmpty({ ...booking('inline'), handlers: [handler], concurrency: 1 })
-      expect(withCode('PUBLISH_OUTSIDE_TRANSACTION')).toMatchObject([{ step: 'book' }])
+    it('fails a synchronous transaction in a thread that enqueues, and names the fix', async ({ skip }) => {
+      if (!harness().store.url?.startsWith('sqlite:')) skip()
+      const { job, stored } = await runJoins('thread', { isSynchronous: true })
+      expect(job?.lastFailure?.message).toContain('make the call in a step after the transaction')
+      expect([job?.state, stored]).toEqual(['dlq', [[], [], false]])
     })
 
     const rowsOf = async (id: string): Promise<number> =>

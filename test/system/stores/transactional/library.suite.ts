@@ -74,6 +74,26 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     expect(await fixture.orders()).toEqual(isRefused ? [2] : [2, 3])
   })
 
+  it("joins the calls of ctx to a step's transaction, awaited or not", async () => {
+    const task = defineJob('task', { retry: retry.immediate(3) })
+    const job = await hf.enqueue(task, 1)
+    let order = 0
+    const handler = handle(task, (_, ctx) =>
+      ctx.transaction('book', () => {
+        void ctx.enqueue(mail, { to: 'ada' }, { queue: 'mail' })
+        void ctx.publish('orders', 'placed', order)
+        if (ctx.attempt === 1) throw new Error('declined')
+        if (ctx.attempt === 2) void ctx.enqueue('mail', 1, { queue: 'mail', delay: 'never' })
+      }).catch(() => Promise.reject(new Error('once more'))),
+    )
+    await hf.stream('orders').groups()
+    const transaction = (enqueue: Work['enqueue']) => session.transaction({ order: ++order, enqueue })
+    await hf.runUntilEmpty({ handlers: [handler], transaction })
+    await job.result()
+    const events = (await hf.stream('orders').read()).map(({ value }) => value)
+    expect([await fixture.orders(), events, await hf.count({ queue: 'mail' })]).toEqual([[3], [3], 1])
+  })
+
   type Enqueue = (...[transaction]: Parameters<Work['enqueue']>) => Promise<JobHandle>
 
   async function transaction(enqueue: Enqueue, more: Partial<Work> = {}): Promise<JobHandle> {

@@ -129,6 +129,12 @@ export function describeSteps(open: () => Promise<PostgresFixture>): void {
         GRANT INSERT ON holdfast.job_step TO ${role}`)
       const asShop = async (shop: Shop) => void (await sql`SET LOCAL ROLE ${sql.id(role)}`.execute(shop))
       expect(await stepsAfter('read committed', (ctx) => ctx.transaction('book', asShop))).toEqual(['book'])
+      let failure: unknown
+      await stepsAfter('read committed', async (ctx) => {
+        const enqueues = (shop: Shop) => asShop(shop).then(() => void ctx.enqueue('ship', 1))
+        failure = await ctx.transaction('book', enqueues).catch((error: unknown) => error)
+      })
+      expect(failure).toMatchObject({ permanent: true, message: expect.stringContaining('the privileges of enqueueTx') })
     })
 
     it('retries a REPEATABLE READ transaction when the job changes concurrently', async () => {
