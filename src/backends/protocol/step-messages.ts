@@ -6,7 +6,7 @@ import type { Checkpoint, JobId, Payload } from '../../core/job.ts'
 
 export type { Checkpoint } from '../../core/job.ts'
 
-export interface StoredCheckpoint extends Omit<Checkpoint, 'takes'> {
+export interface StoredCheckpoint extends Omit<Checkpoint, 'takes' | 'freesKey'> {
   /** When it was stored, by the store's clock. */
   readonly at: number
 }

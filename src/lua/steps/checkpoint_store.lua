@@ -48,6 +48,14 @@ local function open(id)
   return header
 end
 
+-- Lets the job accept the deduplication key of this signal again.
+local function free_key(id, signal_number)
+  local digest_field = StepFieldName.of(StepField.KEY_DIGEST, signal_number, id)
+  local key_digest = redis.call('HGET', Key.steps, digest_field)
+  if not key_digest then return end
+  bulk.add_pair(fields_to_delete, digest_field, StepFieldName.of(StepField.SEEN_KEY, key_digest, id))
+end
+
 -- Adds `count` checkpoints from `list`, starting at `first_index`, and deletes the signals that their steps consumed. A
 -- checkpoint whose number is not above the last one was resent, and is skipped.
 local function record(id, list, first_index, count)
@@ -58,6 +66,10 @@ local function record(id, list, first_index, count)
     if tonumber(number) > header.last then
       header.last = tonumber(number)
       bulk.add_pair(fields_to_write, StepFieldName.of(StepField.CHECKPOINT, number, id), clock.now_text .. data)
+      if string.sub(consumed_signal, 1, 1) == '-' then
+        consumed_signal = string.sub(consumed_signal, 2)
+        free_key(id, consumed_signal)
+      end
       -- @guard redis-step-consumes-signal
       if consumed_signal ~= '' then
         header.unconsumed = string.gsub(header.unconsumed, ',' .. consumed_signal .. ',', ',', 1)
@@ -102,11 +114,12 @@ local function save()
 end
 
 -- Raises an error unless `list` has `count` valid checkpoints from `first_index` on. Call it before any write. Each is
--- its number, the number of the signal that its step received (or empty), and its data.
+-- its number, the number of the signal that its step received (or empty), and its data. A minus sign before the signal's
+-- number frees its key.
 local function check(list, first_index, count)
   for index = first_index, first_index + count * ArgCount.CHECKPOINT - 1, ArgCount.CHECKPOINT do
     local number, consumed_signal, data = unpack(list, index, index + 2)
-    if not (data and Counter.has_up_to_6_digits(number) and string.find(consumed_signal, '^%d*$')) then
+    if not (data and Counter.has_up_to_6_digits(number) and string.find(consumed_signal, '^%-?%d*$')) then
       error({ err = 'HOLDFAST_ARGUMENTS invalid checkpoint' })
     end
   end

@@ -45,7 +45,7 @@ export class SignalFilter {
       // The job's log also reaches the dashboard and the CLI, where the sender can see it.
       createLog(this.owner).warn(
         { code: 'SIGNAL_INVALID' satisfies UnlimitedCode, signal: name, reason: toFailure(error).message },
-        'the job ignored a signal that does not match its definition. Correct the signal and send it again, with a new key if it had one',
+        'the job ignored a signal that does not match its definition. Correct the signal, and send it again once the job waits for it',
       )
       return null
     }

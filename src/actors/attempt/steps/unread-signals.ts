@@ -34,7 +34,7 @@ export class UnreadSignals {
     const signals = [...new Set(names)].slice(0, LOGGED_NAMES_MAX)
     this.warn(
       { code: 'SIGNALS_UNREAD', job_id: job.id, type: job.type, count: names.length, signals },
-      'a job completed with signals that it did not read, and no other job receives them. Check the signal names, or read the remaining signals with ctx.waitFor and timeout: 0 before the handler returns',
+      'a job completed with signals that it did not read, and no other job receives them. Check the signal names. For a loop that receives messages, use an entity',
     )
     this.meter.on?.signalsUnread?.(job, names.length)
   }

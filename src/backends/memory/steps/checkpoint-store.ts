@@ -24,26 +24,32 @@ export class CheckpointStore {
   readonly replays: JobId[] = []
   readonly steps: StoredCheckpoint[] = []
   signals: StoredSignal[] = []
-  private readonly signalKeys = new Set<string>()
+  /** The number of the signal that has used each key. */
+  private readonly signalKeys = new Map<string, number>()
 
   /**
    * Appends checkpoints, and removes the signals that they consumed. A resent checkpoint is recognized by its number.
    */
   store(entries: readonly Checkpoint[], at: number): void {
-    for (const { number, head, value, takes: consumedSignal } of entries) {
+    for (const { number, head, value, takes: consumedSignal, freesKey } of entries) {
       if (number <= (this.steps.at(-1)?.number ?? 0)) continue
       this.steps.push({ number, at, head, value })
       // @guard memory-step-consumes-signal
       if (consumedSignal !== undefined) this.signals = this.signals.filter((signal) => signal.number !== consumedSignal)
+      if (freesKey === true) this.freeKeyOf(consumedSignal)
     }
+  }
+
+  private freeKeyOf(signal: number | undefined): void {
+    for (const [key, number] of this.signalKeys) if (number === signal) this.signalKeys.delete(key)
   }
 
   /** Stores a signal, unless its key is a duplicate or the job has too many pending signals. */
   accept({ name, key, value }: Omit<NewSignal, 'id'>, at: number): 'new' | 'known' | 'full' {
     if (this.signalKeys.has(key)) return 'known'
     if (this.signals.length >= SIGNALS_MAX) return 'full'
-    this.signalKeys.add(key)
     this.wake(at, name, value)
+    this.signalKeys.set(key, this.signalCount)
     return 'new'
   }
 

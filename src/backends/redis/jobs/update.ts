@@ -71,8 +71,8 @@ function countsArgument(lines: number, steps: number, chunks: number): RedisArgu
 export const stepBytes = ({ head, value }: Checkpoint): number => head.length + value.length
 
 /** Encodes one checkpoint as the arguments that `checkpoint_store.lua` decodes. */
-export function stepArguments({ number, takes, head, value }: Checkpoint): readonly RedisArgument[] {
-  return [number, takes ?? '', valueArgument(value, `${head}\n`)]
+export function stepArguments({ number, takes, freesKey, head, value }: Checkpoint): readonly RedisArgument[] {
+  return [number, freesKey === true ? `-${takes}` : (takes ?? ''), valueArgument(value, `${head}\n`)]
 }
 
 export async function applyUpdates(
