@@ -2,12 +2,15 @@
  * The calls of `ctx.enqueue`, `ctx.publish` and `ctx.sendEvent` inside one transaction of a step. They write through
  * that transaction, which waits for them, and rolls back if one of them fails. This runs in the handler's thread.
  */
-import type { TransactionValue } from '../backends/transactional.ts'
+import { driverErrorOf, type TransactionRows, type TransactionStep, type TransactionValue } from '../backends/transactional.ts'
 import { HoldfastError, isHoldfastError } from '../core/errors.ts'
 import { misuse } from '../core/steps/misuse.ts'
 import { ADAPTED, type CallerTransaction, refuse } from './caller-transaction.ts'
 
 export type JoinedMethod = 'enqueue' | 'publish' | 'sendEvent'
+
+/** The rows of a statement that a thread has run for the main thread, or the driver's error. */
+export type StatementReply = { readonly rows: TransactionRows } | { readonly code: string; readonly message: string }
 
 const NOOP = (): void => undefined
 
@@ -45,7 +48,13 @@ export class JoinedCalls {
       if (this.#state !== 'open') throw this.#rolledBack()
       return caller.execute(text, values)
     }
-    this.caller = { ...caller, execute, canOutliveTransaction: false, onEnd: this.onEnd, [ADAPTED]: true } as CallerTransaction
+    this.caller = {
+      ...caller,
+      execute,
+      canOutliveTransaction: false,
+      onEnd: this.onEnd,
+      [ADAPTED]: true,
+    } as CallerTransaction
   }
 
   /** Returns the transaction for a write, or null if it has committed. */
@@ -73,7 +82,12 @@ export class JoinedCalls {
   #joinSync<T>(method: JoinedMethod, call: () => Promise<T>): Promise<T> {
     const writes = this.#writes
     try {
-      if (this.isInThread) throw this.#cannotJoin(method, 'it is synchronous, and runs in a thread or process', `Use hf.${method}Tx with a client of the handler module`)
+      if (this.isInThread)
+        throw this.#cannotJoin(
+          method,
+          'it is synchronous, and runs in a thread or process',
+          `Use hf.${method}Tx with a client of the handler module`,
+        )
       const result = call()
       if (this.#writes > writes) return result
       result.catch(NOOP)
@@ -101,6 +115,20 @@ export class JoinedCalls {
     return await call()
   }
 
+  /** Runs a statement that the main thread has built for a call of this thread. */
+  async runStatement({ text, values }: TransactionStep): Promise<StatementReply> {
+    const { caller } = this
+    try {
+      if (!caller.isSynchronous) await caller.probe()
+      caller.requireOpen()
+      // A Buffer arrives as a Uint8Array, which not every driver binds.
+      const bound = values.map((value) => (value instanceof Uint8Array ? Buffer.from(value) : value))
+      return { rows: (await caller.execute(text, bound)).map((row) => (Array.isArray(row) ? [...row] : { ...row })) }
+    } catch (error) {
+      return driverErrorOf(error)
+    }
+  }
+
   #fail(method: JoinedMethod, thrown: unknown): unknown {
     const error = this.#withFix(method, thrown)
     this.failure ??= { error }
@@ -109,7 +137,11 @@ export class JoinedCalls {
 
   #withFix(method: JoinedMethod, error: unknown): unknown {
     if (!isHoldfastError(error) || error.code !== 'STORE_DENIED') return error
-    return this.#cannotJoin(method, error.message, `Grant its role the privileges of ${method === 'publish' ? 'publishTx' : 'enqueueTx'}`)
+    return this.#cannotJoin(
+      method,
+      error.message,
+      `Grant its role the privileges of ${method === 'publish' ? 'publishTx' : 'enqueueTx'}`,
+    )
   }
 
   #cannotJoin(method: JoinedMethod, reason: string, fix: string): HoldfastError {
@@ -118,7 +150,10 @@ export class JoinedCalls {
   }
 
   #rolledBack(): HoldfastError {
-    return new HoldfastError('INVALID_STATE', `the transaction '${this.step}' has not committed, so its call was not made`)
+    return new HoldfastError(
+      'INVALID_STATE',
+      `the transaction '${this.step}' has not committed, so its call was not made`,
+    )
   }
 
   /** Resolves when no call is pending. */

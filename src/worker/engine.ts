@@ -139,7 +139,10 @@ export function bindMiddleware(
   return {
     middleware,
     enqueue: (job, input, options, caller) => enqueue(job, input, options, caller, workerMiddleware),
-    joinedWrites: { ...joinedWrites, enqueue: (tx, request) => joinedWrites.enqueue(tx, { ...request, workerMiddleware }) },
+    joinedWrites: {
+      ...joinedWrites,
+      enqueue: (tx, request) => joinedWrites.enqueue(tx, { ...request, workerMiddleware }),
+    },
     subJobs: { ...subJobs, prepare: (caller, request) => subJobs.prepare(caller, { ...request, workerMiddleware }) },
   }
 }

@@ -50,9 +50,7 @@ export class EnqueueKeys {
       const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
       this.#occurrences.set(digest, occurrence)
       const key = `${digest}:${occurrence}`
-      return debounceDigest === null
-        ? { key }
-        : { key, debounce: { marker: debounceDigest, digest } }
+      return debounceDigest === null ? { key } : { key, debounce: { marker: debounceDigest, digest } }
     } catch {
       return null
     }

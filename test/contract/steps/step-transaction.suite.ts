@@ -76,7 +76,8 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect(output).toEqual(['stopped', 'booked'])
     })
 
-    const joining = (where: string) => (where === 'inline' ? handle(flow, joins) : inThread(flow, JOINS, { isolation: where as never }))
+    const joining = (where: string) =>
+      where === 'inline' ? handle(flow, joins) : inThread(flow, JOINS, { isolation: where as never })
     /** Runs `joins.mjs`. Returns the job, and what its transaction has stored. */
     const runJoins = async (where: string, input: object) => {
       const hf = await harness().connect()

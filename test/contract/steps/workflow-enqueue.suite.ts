@@ -22,7 +22,10 @@ export function workflowEnqueueSuite({ harness }: SuiteContext): void {
           const { jobs } = await hf.list({ queue: 'mail' })
           const details = await Promise.all(jobs.map(({ id }) => hf.get(id)))
           for (const { id } of jobs) await hf.cancel(id).then(() => hf.remove(id))
-          return details.map((mail) => Object(mail?.input).text).sort().join()
+          return details
+            .map((mail) => Object(mail?.input).text)
+            .sort()
+            .join()
         }
         for (const [signal, mails] of Object.entries({ first: 'reminder,terms,welcome', second: 'reminder' })) {
           await expectEventually(() => hf.get(job.id)).toMatchObject({ state: 'scheduled' })

@@ -1,9 +1,9 @@
 /** A step's transaction in a thread or process, as the main thread writes to it. The thread runs each statement. */
-import type { MainMessage, StatementReply } from '../../../../workers/handler-protocol.ts'
+import type { MainMessage } from '../../../../workers/handler-protocol.ts'
 import type { Dialect, TransactionRows } from '../../../backends/transactional.ts'
 import { HoldfastError } from '../../../core/errors.ts'
 import { ADAPTED, type AsynchronousTransaction } from '../../../transactions/caller-transaction.ts'
-import { TransactionEnd } from '../../../transactions/joined-calls.ts'
+import { type StatementReply, TransactionEnd } from '../../../transactions/joined-calls.ts'
 
 export class ThreadTransaction {
   readonly end = new TransactionEnd()

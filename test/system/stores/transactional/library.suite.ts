@@ -79,12 +79,14 @@ export function libraryTests(library: Library, openFixture: () => Promise<Fixtur
     const job = await hf.enqueue(task, 1)
     let order = 0
     const handler = handle(task, (_, ctx) =>
-      ctx.transaction('book', () => {
-        void ctx.enqueue(mail, { to: 'ada' }, { queue: 'mail' })
-        void ctx.publish('orders', 'placed', order)
-        if (ctx.attempt === 1) throw new Error('declined')
-        if (ctx.attempt === 2) void ctx.enqueue('mail', 1, { queue: 'mail', delay: 'never' })
-      }).catch(() => Promise.reject(new Error('once more'))),
+      ctx
+        .transaction('book', () => {
+          void ctx.enqueue(mail, { to: 'ada' }, { queue: 'mail' })
+          void ctx.publish('orders', 'placed', order)
+          if (ctx.attempt === 1) throw new Error('declined')
+          if (ctx.attempt === 2) void ctx.enqueue('mail', 1, { queue: 'mail', delay: 'never' })
+        })
+        .catch(() => Promise.reject(new Error('once more'))),
     )
     await hf.stream('orders').groups()
     const transaction = (enqueue: Work['enqueue']) => session.transaction({ order: ++order, enqueue })

@@ -134,7 +134,10 @@ export function describeSteps(open: () => Promise<PostgresFixture>): void {
         const enqueues = (shop: Shop) => asShop(shop).then(() => void ctx.enqueue('ship', 1))
         failure = await ctx.transaction('book', enqueues).catch((error: unknown) => error)
       })
-      expect(failure).toMatchObject({ permanent: true, message: expect.stringContaining('the privileges of enqueueTx') })
+      expect(failure).toMatchObject({
+        permanent: true,
+        message: expect.stringContaining('the privileges of enqueueTx'),
+      })
     })
 
     it('retries a REPEATABLE READ transaction when the job changes concurrently', async () => {
