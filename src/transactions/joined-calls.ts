@@ -2,7 +2,12 @@
  * The calls of `ctx.enqueue`, `ctx.publish` and `ctx.sendEvent` inside one transaction of a step. They write through
  * that transaction, which waits for them, and rolls back if one of them fails. This runs in the handler's thread.
  */
-import { driverErrorOf, type TransactionRows, type TransactionStep, type TransactionValue } from '../backends/transactional.ts'
+import {
+  driverErrorOf,
+  type TransactionRows,
+  type TransactionStep,
+  type TransactionValue,
+} from '../backends/transactional.ts'
 import { HoldfastError, isHoldfastError } from '../core/errors.ts'
 import { misuse } from '../core/steps/misuse.ts'
 import { ADAPTED, type CallerTransaction, refuse } from './caller-transaction.ts'
