@@ -31,8 +31,11 @@ const hasOwnMethod = (object: object): boolean =>
 
 /** Returns why the object cannot be part of a state unless its class is listed, or null if it can. */
 export function lostClassProblem(object: object): string | null {
+  const prototype: object | null = Object.getPrototypeOf(object)
+  // Every message checks each list and date of its state.
+  if (prototype === Array.prototype || prototype === Date.prototype) return null
   if (isPlainObject(object) || isError(object) || types.isUint8Array(object) || object instanceof URL) return null
   const isList = Array.isArray(object) || ArrayBuffer.isView(object)
-  if (!hasBehaviour(Object.getPrototypeOf(object)) && (isList || !hasOwnMethod(object))) return null
+  if (!hasBehaviour(prototype) && (isList || !hasOwnMethod(object))) return null
   return `an instance of ${classNameOf(object)} would lose its methods and getters. Store plain data, or list the class, and that of any instance that contains it, in the classes option of the definition`
 }
