@@ -8,8 +8,10 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { Dependency, ParentStatus } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobDefinition, type JobId, type ParentPolicy } from '../../core/job.ts'
-import { type JobOrigin, withOrigin } from '../../core/origin.ts'
+import { isSuccessor, type JobOrigin, withOrigin } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
+import { addressTrigger } from '../../rules/steps/sub-jobs.ts'
+import { followSuccessors } from '../jobs/first-id.ts'
 import { isJobId } from '../jobs/job-id.ts'
 
 export interface ParentsContext {
@@ -45,16 +47,42 @@ export function withParents(job: JobDefinition): JobDefinition {
  */
 export async function registerWithParents(
   jobs: readonly JobDefinition[],
-  { backend, namespace }: ParentsContext,
+  context: ParentsContext,
   matches: (parent: JobId) => boolean = () => true,
 ): Promise<readonly JobDefinition[]> {
+  const { backend, namespace } = context
   const dependencies = dependenciesOf(jobs).filter(({ parent }) => matches(parent))
   if (dependencies.length === 0) return jobs
   const statuses = await createDependencies(dependencies, backend)
   const missing = dependencies.flatMap(({ parent }, index) => ((statuses[index] ?? null) === null ? [parent] : []))
   if (missing.length > 0) throw parentNotFound([...new Set(missing)], namespace)
   const statusOf = new Map(dependencies.map(({ parent }, index) => [parent, statuses[index] ?? null]))
-  return jobs.map((job) => withoutSatisfiedParents(job, statusOf))
+  const redrives = await findRedrives(statusOf, backend)
+  if (redrives.size === 0) return jobs.map((job) => withoutSatisfiedParents(job, statusOf))
+  const redirect = (job: JobDefinition): JobDefinition => {
+    if (job.after?.parents.some((parent) => redrives.has(parent)) !== true) return job
+    const parents = [...new Set(job.after.parents.map((parent) => redrives.get(parent) ?? parent))]
+    return withParents({ ...job, after: { ...job.after, parents } })
+  }
+  const redriveIds = new Set(redrives.values())
+  return registerWithParents(jobs.map(redirect), context, (parent) => redriveIds.has(parent) || matches(parent))
+}
+
+/** A failed parent stands for its redrive, or `after: ctx.jobId` would cancel the child at once. */
+async function findRedrives(
+  statusOf: ReadonlyMap<JobId, ParentStatus | null>,
+  backend: BackendActor,
+): Promise<ReadonlyMap<JobId, JobId>> {
+  const parents = [...statusOf].flatMap(([id, status]) =>
+    status === null || status.isResolvedByReplay ? [] : { id, state: status.state },
+  )
+  const latest = await followSuccessors(parents, backend)
+  return new Map(
+    parents.flatMap(({ id }, index) => {
+      const job = latest[index]
+      return job === undefined || job.id === id ? [] : [[id, job.id] as const]
+    }),
+  )
 }
 
 /** Stores the dependencies and returns the status of each parent, or null for a parent that does not exist. */
@@ -66,6 +94,14 @@ export async function createDependencies(
   for (const batch of batchesOf(dependencies, DEPENDENCY_BATCH))
     statuses.push(...(await backend.ask('dependency.create', { dependencies: batch })).parents)
   return statuses
+}
+
+/** Pins the sources of the successors among these jobs. Call it before the enqueue, so that no purge comes between. */
+export async function pinSources(jobs: readonly JobDefinition[], backend: BackendActor): Promise<void> {
+  const pins = jobs.flatMap((job) =>
+    job.replayOf !== null && isSuccessor(job) ? { parent: job.replayOf, child: addressTrigger(job.id) } : [],
+  )
+  await createDependencies(pins, backend)
 }
 
 function withoutSatisfiedParents(job: JobDefinition, statusOf: ReadonlyMap<JobId, ParentStatus | null>): JobDefinition {

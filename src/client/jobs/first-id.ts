@@ -4,11 +4,10 @@
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { isOwnReplay, type StoredJob } from '../../backends/protocol/index.ts'
-import type { JobDefinition, JobId } from '../../core/job.ts'
+import type { JobId } from '../../core/job.ts'
 import { isSuccessor } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { addressTrigger } from '../../rules/steps/sub-jobs.ts'
-import { createDependencies } from '../dependencies/parents.ts'
 import { readWithTriggers } from '../dependencies/relatives.ts'
 import { isFailed } from '../dependencies/replay-chain.ts'
 import { BATCH_SIZE } from './list-pages.ts'
@@ -19,14 +18,6 @@ type Job = Pick<StoredJob, 'id' | 'state'>
 export interface Successor {
   readonly id: JobId
   readonly state: Job['state'] | null
-}
-
-/** Pins the sources of the successors among these jobs. Call it before the enqueue, so that no purge comes between. */
-export async function pinSources(jobs: readonly JobDefinition[], backend: BackendActor): Promise<void> {
-  const pins = jobs.flatMap((job) =>
-    job.replayOf !== null && isSuccessor(job) ? { parent: job.replayOf, child: addressTrigger(job.id) } : [],
-  )
-  await createDependencies(pins, backend)
 }
 
 /** Returns the successors of each failed job that has any, oldest first. Other states cost no store call. */

@@ -169,7 +169,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       const hf = await harness().connect()
       const { id } = await hf.enqueue(order, 1)
       await run(hf, 0)
-      await hf.replay(id, { resume: true })
+      await hf.replay(id, { resume: true, reuseKeys: false })
       await hf.remove(id)
       expect(await codeOf(hf.signal(id, 'paid'))).toBe('JOB_NOT_FOUND')
     })

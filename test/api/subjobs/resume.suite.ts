@@ -117,7 +117,7 @@ export function subJobResumeSuite({ harness }: SuiteContext): void {
       warnings.length = 0
       await expect(hf.replay(id, { resume: true })).rejects.toMatchObject({ details: { field: 'afterHook' } })
       await hf.replay(id, { resume: true, afterHook: 'resume' })
-      for (const subJob of await subJobIds(hf, id)) await hf.remove(subJob)
+      await (await harness().raw()).call('job.remove', { ids: await subJobIds(hf, id) })
       await hf.replay(id, { resume: true })
       expect(warnings.map(({ code }) => code)).toEqual(['SUB_JOB_DELETED'])
     })

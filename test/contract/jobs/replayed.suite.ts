@@ -42,7 +42,7 @@ export function replayedSuite({ harness }: SuiteContext): void {
       await hf.remove(moved.id)
       expect((await hf.get(ids[0]))?.replayed).toBe(true)
       expect((await hf.explain(ids[0]))?.suggestedAction).toContain('already replayed')
-      await hf.replay(ids[0], { resume: true })
+      await hf.replay(ids[0], { resume: true, reuseKeys: false })
       await expectCounts(hf, { open: 2, replayed: 1 })
       await hf.runUntilEmpty({ handlers: [failing] })
       await expectCounts(hf, { open: 3, replayed: 1 })
@@ -53,7 +53,8 @@ export function replayedSuite({ harness }: SuiteContext): void {
       await expectCounts(hf, { open: 0, replayed: 3 })
       expect(await hf.metrics()).toMatch(/^holdfast_queue_replayed_jobs\{.*queue="default".*\} 3$/m)
       await (await harness().raw()).call('job.expire', { ids: [ids[1]], state: 'dlq' })
-      await hf.maintain()
+      // The first round drops the pin of the completed replay.
+      for (const _ of [1, 2]) await hf.maintain()
       await expectCounts(hf, { open: 0, replayed: 2 })
       await hf.purge('default', { state: 'dlq' })
       await hf.enqueue(task, 0)

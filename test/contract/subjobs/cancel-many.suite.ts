@@ -1,6 +1,8 @@
 /** Tests that a bulk cancellation reaches callers before their sub-jobs, so that no caller takes its path for a failure. */
-import { defineJob, type Holdfast, handle, type JobContext } from 'holdfast'
+import { defineJob, type Holdfast, handle, type JobContext, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import type { Operation } from '#dist/src/admin/job-api.js'
+import { ask, fixtureOn } from '../../support/dashboard.ts'
 import { eventually } from '../../support/event.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 import { range } from '../../support/suites/subjobs/jobs.ts'
@@ -62,6 +64,26 @@ export function cancelManySuite({ harness }: SuiteContext): void {
       expect(await hf.count({ state: 'queued' })).toBe(1)
       stop()
       await untilCancelled(hf, 2)
+    })
+
+    it("lets the dashboard's bulk removal delete callers first, and reports the sub-jobs of other callers", async () => {
+      const { client: hf, source } = fixtureOn(await harness().raw())
+      const removeAll = async (filter: object) => {
+        const body = { requestId: crypto.randomUUID(), action: 'remove', filter, asOf: source.now() + 60_000 }
+        return hf.result((await ask<Operation>(source, 'POST operations', { body })).id)
+      }
+      try {
+        const descend = (depth: number, ctx: JobContext): unknown =>
+          depth === 0
+            ? Promise.reject(new PermanentError('down'))
+            : ctx.invoke('next', level, depth - 1, { queue: 'other' })
+        await hf.enqueue(level, 3)
+        await hf.runUntilEmpty({ queues: QUEUES, handlers: [handle(level, descend)] })
+        expect(await removeAll({ queue: 'other', states: ['dlq'] })).toEqual({ done: 0, skipped: 0, failed: 3 })
+        expect(await removeAll({ type: 'level', states: ['dlq'] })).toEqual({ done: 4, skipped: 0, failed: 0 })
+      } finally {
+        await hf.close()
+      }
     })
 
     it('cancels no caller that the filter omits', async () => {

@@ -215,7 +215,7 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty(options)
       third = 3
       const replay = await hf.replay(failedReplay.id, { resume: true })
-      for (const id of [source.id, failedReplay.id, ...sourceIds]) await hf.remove(id)
+      await (await harness().raw()).call('job.remove', { ids: [source.id, failedReplay.id, ...sourceIds] })
       await hf.runUntilEmpty(options)
       expect(await replay.result()).toEqual([14, [2, 4, 6]])
       expect(started).toEqual([7, 1, 2, UNLUCKY, UNLUCKY, 3])

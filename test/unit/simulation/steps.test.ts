@@ -31,7 +31,7 @@ const task = defineJob<number>('task', { retry: retry.fixed(100, 300), maxCrashe
 const workflow = defineJob<number>('task', { retry: retry.fixed(100, 300), maxCrashes: 50, workflow: true })
 
 async function order(napMs: number, ctx: JobContext, { store, process, random }: Scene): Promise<unknown> {
-  const given = <T>(name: string, value: T): T => store.handed(ctx.jobId, name, value)
+  const given = <T>(name: string, value: T): T => store.handed(ctx.recordId, name, value)
   const step = async (name: string, failing = 0): Promise<string> => {
     const value = await ctx.step(name, async () => {
       store.begins(ctx, name)

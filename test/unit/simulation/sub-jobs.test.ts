@@ -99,17 +99,17 @@ async function invoke(planned: Call, name: string, ctx: JobContext, store: SubJo
     : Promise.race([call, ctx.sleep(`${name}:timeout`, timeoutMs)])
   ).catch((error: unknown) => {
     if (!isHoldfastError(error) || error.code !== 'INVOKE_FAILED') throw error
-    store.expect(!options.settle && inputs.some(hasFailed), `${ctx.jobId}: ${name} failed without a cause`)
+    store.expect(!options.settle && inputs.some(hasFailed), `${ctx.recordId}: ${name} failed without a cause`)
     throw new PermanentError('a sub-job failed')
   })
   if (results === undefined) return
   store.count('results')
-  store.expect(results.length === inputs.length, `${ctx.jobId}: ${name} has ${results.length} results`)
+  store.expect(results.length === inputs.length, `${ctx.recordId}: ${name} has ${results.length} results`)
   for (const [index, result] of results.entries()) {
     const input = inputs[index] as Task
     const output = 'status' in result ? (result.status === 'fulfilled' ? result.value : null) : result
     const isRight = output === null ? hasFailed(input) : output.path === input.path
-    store.expect(isRight, `${ctx.jobId}: the result for ${input.path} is ${JSON.stringify(result)}`)
+    store.expect(isRight, `${ctx.recordId}: the result for ${input.path} is ${JSON.stringify(result)}`)
   }
 }
 
@@ -118,7 +118,7 @@ async function runTask({ path, kind, calls }: Task, ctx: JobContext, scene: Scen
   let number = 0
   const emit = async (isLast = false): Promise<void> => {
     const value: Emitted = { leaseEpoch: ctx.leaseEpoch, number: ++number, isLast }
-    if (store.jobs.get(ctx.jobId)?.isBare === false) await ctx.emit(value)
+    if (store.jobs.get(ctx.recordId)?.isBare === false) await ctx.emit(value)
   }
   await emit()
   await ctx.step('work', async () => {
@@ -130,7 +130,7 @@ async function runTask({ path, kind, calls }: Task, ctx: JobContext, scene: Scen
   if (kind === 'endless') await ctx.sleep('endless', '30d')
   if (kind === 'failing' && random.chance(0.7)) throw new PermanentError('permanent failure')
   await emit(true)
-  return { path, jobId: ctx.jobId }
+  return { path, jobId: ctx.recordId }
 }
 
 /** A viewer continues from its cursor after it has disconnected, or after its process has died. */

@@ -206,7 +206,7 @@ export class System {
         ...[TASK, ...this.ownTypes].map((type) =>
           handle(type, (input, ctx) => {
             if (started !== null && started.activeJobs > started.concurrency) {
-              this.report('I15', ctx.jobId, `${started.activeJobs} run at once in ${started.concurrency} slots`)
+              this.report('I15', ctx.recordId, `${started.activeJobs} run at once in ${started.concurrency} slots`)
             }
             return this.handler(process, input, ctx)
           }),

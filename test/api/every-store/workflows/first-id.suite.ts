@@ -128,6 +128,20 @@ export function firstIdSuite({ harness }: SuiteContext): void {
       expect(await child.result()).toBe('child')
     })
 
+    it('lets a child that a redrive enqueues after ctx.jobId wait for the new job', async () => {
+      const { hf, id } = await deadOrder()
+      const childIds: string[] = []
+      await hf.redrive(id)
+      await run(hf, async (input, ctx) => {
+        if (input === 'child') return (await ctx.parents()).map(({ output }) => output)
+        childIds.push((await ctx.enqueue(order, 'child', { after: ctx.jobId })).id)
+        const [child] = await hf.enqueueMany([{ job: order, input: 'child', options: { after: [ctx.jobId] } }])
+        childIds.push(child.id)
+        return 'shipped'
+      })
+      expect(await Promise.all(childIds.map((child) => hf.result(child)))).toEqual([['shipped'], ['shipped']])
+    })
+
     it('is seen by handlers in threads, in processes and of batches', async () => {
       const hf = await harness().connect()
       const types = ['thread', 'process', 'batch', 'thread-batch'].map((type) =>

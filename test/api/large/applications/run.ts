@@ -194,7 +194,7 @@ export class Run {
   }
 
   async #execute(job: Job, input: object, ctx: JobContext, process: WorkerProcess): Promise<unknown> {
-    const { jobId, scheduledFor, signal } = ctx
+    const { recordId: jobId, scheduledFor, signal } = ctx
     const work = scheduledFor === null ? job.name : `${job.name}@${scheduledFor.getTime() - this.#startedAt}`
     const start = this.log(`${this.label(jobId, work)} starts`)
     const startedAt = this.environment.now()

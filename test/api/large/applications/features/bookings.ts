@@ -41,6 +41,10 @@ export const bookings = perRun(() => ({
   failed: new Set<string>(),
 }))
 
+/** The input of a hook has the first id, which all the jobs of a redrive share. Null after a lost lease. */
+export const failedRecordId = async (run: Run, { recordId }: JobContext): Promise<string | null> =>
+  (await run.hf.get(recordId))?.hookOf?.id ?? null
+
 export function onHookStart(run: Run, id: string): void {
   const { hookStarts } = bookings(run)
   if (!hookStarts.has(id)) hookStarts.set(id, run.history.length)
@@ -49,7 +53,7 @@ export function onHookStart(run: Run, id: string): void {
 /** Returns false if a sub-job has failed. */
 async function callNext(ctx: JobContext, name: string, from: Booking & { readonly role: number }): Promise<boolean> {
   const roles: Booking['role'][] = from.role === 0 ? ['slow', 'payment'] : [from.role - 1]
-  const callers = [...from.callers, ctx.jobId]
+  const callers = [...from.callers, ctx.recordId]
   const inputs = roles.map((role) => ({ ...from, role, callers, path: `${from.path}/${role}` }))
   try {
     await ctx.invokeMany(name, booking, inputs)
@@ -63,9 +67,9 @@ async function callNext(ctx: JobContext, name: string, from: Booking & { readonl
 async function runBooking(run: Run, input: Booking, ctx: JobContext): Promise<void> {
   const { charges, ended, failed } = bookings(run)
   const { callers, path, role, fails } = input
-  const [root = ctx.jobId] = callers
-  const name = run.label(ctx.jobId, 'booking')
-  failed.add(ctx.jobId)
+  const [root = ctx.recordId] = callers
+  const name = run.label(ctx.recordId, 'booking')
+  failed.add(ctx.recordId)
   await ctx.step('charge', () => {
     run.log(`${name} charges for ${path} of ${run.label(root)}`)
     charges.push({ kind: 'called', root, path })
@@ -74,11 +78,11 @@ async function runBooking(run: Run, input: Booking, ctx: JobContext): Promise<vo
   if (role === 'slow')
     await ctx.step('book', async () => {
       await run.sleep(BOOKING_MS)
-      ended.push({ ids: [...callers, ctx.jobId], position: run.log(`${name} has booked`) })
+      ended.push({ ids: [...callers, ctx.recordId], position: run.log(`${name} has booked`) })
     })
   else if (role === 'payment' ? fails : !(await callNext(ctx, 'next', { ...input, role })))
     throw new PermanentError('outage')
-  failed.delete(ctx.jobId)
+  failed.delete(ctx.recordId)
 }
 
 const saga = fc.record({ levels: fc.constantFrom(0, 1, 2), delayMs: fc.constantFrom(0, 500) }).map(
@@ -86,9 +90,9 @@ const saga = fc.record({ levels: fc.constantFrom(0, 1, 2), delayMs: fc.constantF
     lines: [`books through ${levels} level(s) of sub-jobs, and fails once; replay after ${delayMs} ms with resume`],
     execute: async ({ run, ctx, execution, path }) => {
       const { firstIds } = bookings(run)
-      const firstId = firstIds.get(`${execution.work} ${path}`) ?? ctx.jobId
+      const firstId = firstIds.get(`${execution.work} ${path}`) ?? ctx.recordId
       firstIds.set(`${execution.work} ${path}`, firstId)
-      if (await callNext(ctx, path, { callers: [], path, role: levels, fails: firstId === ctx.jobId })) return
+      if (await callNext(ctx, path, { callers: [], path, role: levels, fails: firstId === ctx.recordId })) return
       requestReplay(run, execution, delayMs, true)
       throw new PermanentError('outage')
     },
@@ -125,7 +129,9 @@ export default {
   statement: { weight: 2, arbitrary: () => saga },
   handlers: (run) => [
     handle(booking, (input, ctx) => runBooking(run, input, ctx)),
-    handle(undo, ({ id }) => {
+    handle(undo, async (_, ctx) => {
+      const id = await failedRecordId(run, ctx)
+      if (id === null) return
       run.log(`${undo.type} of ${run.label(id)} runs`)
       onHookStart(run, id)
     }),

@@ -31,7 +31,7 @@ const trigger = fc.record({ kind: fc.constantFrom('debounce', 'debounce', 'uniqu
     execute: ({ run, ctx, path }) =>
       ctx.step(path, async () => {
         const key = `${kind} ${number}`
-        const input = { key, sentAt: run.log(`${run.label(ctx.jobId)} enqueues ${key}`) }
+        const input = { key, sentAt: run.log(`${run.label(ctx.recordId)} enqueues ${key}`) }
         await ctx.enqueue(JOBS[kind], input)
         state(run).accepted.push(input)
       }),
@@ -56,8 +56,8 @@ export default {
   handlers: (run) =>
     Object.values(JOBS).map((job) =>
       handle(job, async (input, ctx) => {
-        const at = run.log(`${run.label(ctx.jobId, input.key)} starts`)
-        state(run).started.push({ ...input, jobId: ctx.jobId, at })
+        const at = run.log(`${run.label(ctx.recordId, input.key)} starts`)
+        state(run).started.push({ ...input, jobId: ctx.recordId, at })
         await ctx.sleep('work', 1_200)
       }),
     ),

@@ -55,9 +55,9 @@ const deployedCode = fc.array(version, { minLength: 2, maxLength: 3 }).map(
     lines: [`code that changes in each run, with values after a, b and around the sleep: ${versions.join(' -> ')}`],
     execute: async ({ run, ctx, execution, path }) => {
       const { visits, pages, emitted } = state(run)
-      const visit = visits.get(`${ctx.jobId} ${path}`) ?? 0
-      visits.set(`${ctx.jobId} ${path}`, visit + 1)
-      if (!pages.has(ctx.jobId)) startViewer(run, ctx.jobId)
+      const visit = visits.get(`${ctx.recordId} ${path}`) ?? 0
+      visits.set(`${ctx.recordId} ${path}`, visit + 1)
+      if (!pages.has(ctx.recordId)) startViewer(run, ctx.recordId)
       if (visit === 1 && String(versions[0]) !== String(versions[1])) run.reached.add('a deployment changes the steps')
       const emit = (text: string): Promise<void> => {
         emitted.set(execution, [...(emitted.get(execution) ?? []), `${path} ${text}`])
@@ -67,7 +67,7 @@ const deployedCode = fc.array(version, { minLength: 2, maxLength: 3 }).map(
         if (name === 'sleep') {
           await emit('before the sleep')
           await ctx.sleep(`${path}.sleep`, SLEEP_MS)
-        } else await ctx.step(`${path}.${name}`, () => run.log(`${run.label(ctx.jobId)} calls step ${path}.${name}`))
+        } else await ctx.step(`${path}.${name}`, () => run.log(`${run.label(ctx.recordId)} calls step ${path}.${name}`))
         if (name === 'sleep' || REPORTING_STEPS.includes(name)) await emit(`after ${name}`)
       }
     },

@@ -41,7 +41,7 @@ export default {
     const { audit, ending } = state(run)
     if (audit === null) return []
     return bank.handlers((ctx: JobContext & { readonly key: string }) => {
-      run.log(`${run.label(ctx.jobId, ctx.key)} changes its entity`)
+      run.log(`${run.label(ctx.recordId, ctx.key)} changes its entity`)
       return ENDINGS[ending](ctx)
     })
   },

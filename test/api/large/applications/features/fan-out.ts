@@ -44,7 +44,7 @@ const fanOut = fc
             items = items.filter((item) => !handled.some((other) => other.item === item))
           for (const [index, item] of items.entries()) {
             // An enqueue that a restart interrupts may or may not have been stored.
-            const call = { item, jobId: ctx.jobId, process: execution.process, isAccepted: false }
+            const call = { item, jobId: ctx.recordId, process: execution.process, isAccepted: false }
             enqueued.push(call)
             await ctx.enqueue(itemJob, { item })
             call.isAccepted = true
@@ -60,7 +60,7 @@ const fanOut = fc
 export default {
   statement: { weight: 2, arbitrary: () => fanOut },
   handlers: (run) => [
-    handle(itemJob, async ({ item }, { jobId }) => {
+    handle(itemJob, async ({ item }, { recordId: jobId }) => {
       run.log(`${item} is handled`)
       state(run).handled.push({ item, jobId })
     }),

@@ -93,10 +93,10 @@ const after = fc
             run.log(error.message)
             return null
           })
-        if (seen !== null && ctx.jobId !== run.idOf(job) && mayMissParents(job, run)) return
+        if (seen !== null && ctx.recordId !== run.idOf(job) && mayMissParents(job, run)) return
         // A job that was cancelled while it read no longer protects its parents from retention.
         const isComplete = seen?.every(({ output }) => output !== undefined)
-        if (!isComplete && (await run.hf.get(ctx.jobId))?.state !== 'running') return
+        if (!isComplete && (await run.hf.get(ctx.recordId))?.state !== 'running') return
         for (const [index, parent] of parentsOf(job).entries()) checkParent(run, job, parent, policy, seen?.[index])
       },
     }

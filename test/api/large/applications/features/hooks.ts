@@ -5,7 +5,7 @@ import { fc } from '../../../../support/fast-check.ts'
 import type { Job } from '../application.ts'
 import { type Feature, perRun, sometimes, type Trait } from '../feature.ts'
 import { POLL_MS, type Run } from '../run.ts'
-import { onHookStart } from './bookings.ts'
+import { failedRecordId, onHookStart } from './bookings.ts'
 import { isCancelled } from './cancel.ts'
 
 const options = { queue: 'hooks', retry: retry.fixed(100, 300), maxCrashes: 100 }
@@ -51,7 +51,10 @@ export default {
     state(run).jobs.length === 0
       ? []
       : Object.entries(HOOKS).map(([finalState, hook]) =>
-          handle(hook, ({ id }, { jobId, leaseEpoch }) => {
+          handle(hook, async (_, ctx) => {
+            const { jobId, leaseEpoch } = ctx
+            const id = await failedRecordId(run, ctx)
+            if (id === null) return
             const { calls, claims } = state(run)
             run.log(`${hook.type} of ${run.label(id)} runs`)
             onHookStart(run, id)

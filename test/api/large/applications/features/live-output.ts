@@ -42,15 +42,15 @@ const emittingStep = fc.record({ count: fc.integer({ min: 1, max: 4 }), gapMs: f
       const { viewed, stored } = state(run)
       // A resumed replay inherits the step, but not its values.
       const { jobId, values } = await ctx.step(path, async ({ signal }) => {
-        if (!viewed.has(ctx.jobId)) startViewer(run, ctx.jobId)
+        if (!viewed.has(ctx.recordId)) startViewer(run, ctx.recordId)
         const values: number[] = []
         while (values.length < count) {
-          const value = run.log(`${run.label(ctx.jobId)} emits in ${path}`)
+          const value = run.log(`${run.label(ctx.recordId)} emits in ${path}`)
           values.push(value)
           await ctx.emit(value)
           if (gapMs > 0) await execution.process.sleep(gapMs, signal)
         }
-        return { jobId: ctx.jobId, values }
+        return { jobId: ctx.recordId, values }
       })
       stored.set(jobId, new Set([...(stored.get(jobId) ?? []), ...values]))
     },

@@ -80,8 +80,8 @@ const outage = fc
           const { failsIn } = state(run)
           const ids = failsIn.get(`${execution.work} ${path}`) ?? new Set()
           failsIn.set(`${execution.work} ${path}`, ids)
-          if (ids.size < times) ids.add(ctx.jobId)
-          if (!ids.has(ctx.jobId)) return
+          if (ids.size < times) ids.add(ctx.recordId)
+          if (!ids.has(ctx.recordId)) return
           requestReplay(run, execution, delayMs, resume)
           throw new PermanentError('outage')
         }),

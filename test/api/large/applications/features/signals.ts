@@ -67,9 +67,9 @@ async function send(run: Run, mailbox: Mailbox, { signals }: Loop): Promise<void
 /** Starts the sender in a step, as a handler would give its job id to a payment provider. */
 async function subscribe({ run, ctx, path }: Scope, loop: Loop): Promise<Mailbox> {
   const key = await ctx.step(path, () => {
-    const key = `${ctx.jobId} ${path}`
+    const key = `${ctx.recordId} ${path}`
     if (mailboxes(run).has(key)) return key
-    const mailbox = { jobId: ctx.jobId, path, winners: new Map() }
+    const mailbox = { jobId: ctx.recordId, path, winners: new Map() }
     mailboxes(run).set(key, mailbox)
     run.daemon(() => send(run, mailbox, loop))
     return key
@@ -103,7 +103,7 @@ async function receive(scope: Scope, loop: Loop): Promise<void> {
   const received = { yes: 0, no: 0 }
   const take = (channel: Channel, value: unknown): void => {
     const expected = `${channel} ${++received[channel]} for ${run.label(jobId)}`
-    const detail = `${run.label(ctx.jobId)} expected "${expected}" in ${path} and received ${JSON.stringify(value)}`
+    const detail = `${run.label(ctx.recordId)} expected "${expected}" in ${path} and received ${JSON.stringify(value)}`
     run.expect('each signal is taken once, in order, by a live wait', value === expected, detail)
   }
   for (let number = 1; number <= loop.rounds; number++) {
@@ -111,7 +111,7 @@ async function receive(scope: Scope, loop: Loop): Promise<void> {
     await executeBlock(loop.body, scope, `${round}.`)
     const winner = String((await race(scope, mailbox, round, loop)) ?? 'no signal')
     const first = winners.get(round) ?? winner
-    if (!winners.has(round)) run.log(`${run.label(ctx.jobId)} ${round}: ${winner}`)
+    if (!winners.has(round)) run.log(`${run.label(ctx.recordId)} ${round}: ${winner}`)
     winners.set(round, first)
     run.expect('a race has the same winner in every attempt', winner === first, `${round}: ${first}, then ${winner}`)
     if (winner !== 'no signal') take(winner.startsWith('yes') ? 'yes' : 'no', winner)

@@ -27,7 +27,7 @@ const step = fc
           path,
           async ({ signal, attempt }) => {
             if (attempt > 1 && !retriesInPlace) run.reached.add('a workflow retries a step')
-            const call = run.log(`${run.label(ctx.jobId)} calls step ${path}`)
+            const call = run.log(`${run.label(ctx.recordId)} calls step ${path}`)
             events.push({ kind: 'called', execution, path, value: call })
             if (ms > 0) await execution.process.sleep(ms, signal)
             const count = failed.get(`${execution.work} ${path}`) ?? 0

@@ -39,10 +39,10 @@ async function runPart(run: Run, { call, index, kind, concurrency }: Part, ctx: 
   const name = `sub-job ${index} of ${call}`
   run.log(`${name} starts`)
   // A job that is deleted and created again has the same id, and repeats its lease epochs.
-  const claim = `${ctx.jobId} ${ctx.leaseEpoch}`
-  const isOnlyJob = (ids.get(name) ?? ctx.jobId) === ctx.jobId && !claims.has(claim)
+  const claim = `${ctx.recordId} ${ctx.leaseEpoch}`
+  const isOnlyJob = (ids.get(name) ?? ctx.recordId) === ctx.recordId && !claims.has(claim)
   run.expect('each sub-job is created once', isOnlyJob, `${name} ran as two jobs`)
-  ids.set(name, ctx.jobId)
+  ids.set(name, ctx.recordId)
   claims.add(claim)
   if (!finished.has(name)) unfinished.set(name, call)
   const count = [...unfinished.values()].filter((other) => other === call).length
@@ -56,7 +56,7 @@ async function runPart(run: Run, { call, index, kind, concurrency }: Part, ctx: 
 }
 
 async function invoke({ run, ctx, path }: Scope, { kinds, concurrency, settle, ending }: Call): Promise<void> {
-  const call = `${run.label(ctx.jobId)} ${path}`
+  const call = `${run.label(ctx.recordId)} ${path}`
   const isAbandoned = ending === 'abandoned'
   const inputs = [...kinds, ...(isAbandoned ? ['endless' as const] : [])].map(
     (kind, index): Part => ({ call, index, kind, concurrency }),
@@ -78,7 +78,7 @@ async function invoke({ run, ctx, path }: Scope, { kinds, concurrency, settle, e
       ? 'a failure'
       : `${inputs.map(({ kind, index }) => (kind === 'failing' ? 'outage' : index))}`
   // A cancelled caller may still be running when its sub-jobs are cancelled.
-  if (found !== expected && (await run.hf.get(ctx.jobId))?.state !== 'running') return
+  if (found !== expected && (await run.hf.get(ctx.recordId))?.state !== 'running') return
   run.expect('a call returns its results in input order', found === expected, `${call} returned ${found}`)
   run.reached.add('a caller receives the results of its sub-jobs')
 }
