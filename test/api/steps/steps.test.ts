@@ -3,7 +3,7 @@
  * waits.
  */
 
-import { connect, defineJob, handle, inThread, type JobContext, retry } from 'holdfast'
+import { connect, defineJob, handle, inThread, type JobContext, type Middleware, retry } from 'holdfast'
 import { pino } from 'pino'
 import { expect, onTestFinished, test } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
@@ -112,6 +112,29 @@ test('a step that never finishes delays the failure of its handler by 10 minutes
   const attempts = virtual.client.attempts(id)
   await settledAt(virtual.world, attempts)
   expect((await attempts)[0]).toMatchObject({ durationMs: 600_000, failure: { message: '503' } })
+})
+
+test('a step that is called after the return is reported, and does not reject', async () => {
+  const virtual = virtualClient(() => ({}))
+  const events: string[] = []
+  await played(virtual, (ctx) => {
+    const late = delay(100, virtual.process).then(() => ctx.step('late', () => events.push('ran')))
+    late.catch(() => events.push('rejected'))
+  })
+  await settledAt(virtual.world, delay(200, virtual.process))
+  expect([events, virtual.warnings]).toMatchObject([[], [{ code: 'STEPS_NOT_AWAITED', steps: ['late'] }]])
+})
+
+test('a failure in Promise.all is retried although a branch goes on while middleware handles it', async () => {
+  const { client, world, process } = virtualClient(() => ({}))
+  const handler = handle(task, (_, ctx) => {
+    const branch = ctx.step('first', () => delay(10, process)).then(() => ctx.step('second', () => null))
+    return Promise.all([ctx.step('flaky', () => ctx.attempt > 1 || Promise.reject(new Error('503'))), branch])
+  })
+  const middleware: Middleware[] = [{ run: (_, next) => next().finally(() => delay(100, process)) }]
+  const result = client.enqueue(task, 1).then((job) => job.result())
+  await settledAt(world, Promise.all([result, client.worker({ handlers: [handler], middleware })]))
+  expect(await result).toEqual([true, null])
 })
 
 test('a sleep of 400 days ends no sooner', async () => {
