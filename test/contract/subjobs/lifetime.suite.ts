@@ -189,11 +189,11 @@ export function subJobLifetimeSuite({ harness }: SuiteContext): void {
     })
 
     // Guarantees: V2.
-    it('ignores the inputs of later runs once all sub-jobs are enqueued', async () => {
+    it('ignores the changed values of later runs once all sub-jobs are enqueued', async () => {
       const hf = await harness().connect()
       const job = await hf.enqueue(caller, null)
-      const pending = [1, 2]
-      await hf.runUntilEmpty(calling((ctx) => ctx.invokeMany('all', double, pending.splice(0))))
+      const pending = [1, 2, 3, 4]
+      await hf.runUntilEmpty(calling((ctx) => ctx.invokeMany('all', double, pending.splice(0, 2))))
       expect(await job.result()).toEqual([2, 4])
     })
 
