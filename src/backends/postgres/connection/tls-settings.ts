@@ -2,6 +2,8 @@
  * Decides the TLS settings of a URL. Each setting comes from the URL, or else from its libpq variable. A setting that
  * Holdfast cannot obey as libpq does is replaced by a stricter one, never by a weaker one.
  */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { refuseUrl } from '../../shared/url-parts.ts'
 import { type Endpoint, isSocket, type SslMode, type Tls } from './location.ts'
 
@@ -40,7 +42,7 @@ const NO_TLS: Tls = { mode: 'disable', rootFile: undefined, certificateFile: und
 
 type Settings = ReadonlyMap<string, string>
 
-/** Returns the settings, and the names of the variables that have contributed to them. */
+/** Returns the settings, and the variables and default files that have contributed to them. */
 export function readTls(
   url: Settings,
   endpoints: readonly Endpoint[],
@@ -48,11 +50,24 @@ export function readTls(
   checkUrl(url, endpoints)
   const isOff = url.get('sslmode') === 'disable' || endpoints.every(isSocket)
   const inherited = isOff ? new Map<Name, string>() : readVariables(url)
-  const tls = isOff ? NO_TLS : combine(new Map([...inherited, ...url]))
-  if (tls.mode !== 'disable') return { tls, variables: [...inherited.keys()].flatMap((name) => VARIABLES[name] ?? []) }
+  const settings = new Map([...inherited, ...url])
+  const tls = isOff ? NO_TLS : combine(settings)
+  const variables = [...inherited.keys()].flatMap((name) => VARIABLES[name] ?? [])
+  const rootFile = tls.mode === 'require' && settings.get('sslmode') === 'require' ? homeRootFile() : undefined
+  if (rootFile !== undefined)
+    return { tls: { ...tls, mode: 'verify-ca', rootFile }, variables: [...variables, rootFile] }
+  if (tls.mode !== 'disable') return { tls, variables }
   const file = FILES.find((name) => url.has(name))
   if (file !== undefined) throw refuseUrl(`${file} needs sslmode require, verify-ca or verify-full`)
   return { tls, variables: [] }
+}
+
+/** libpq's default root certificate. If the file exists, `sslmode=require` checks the authority. */
+function homeRootFile(): string | undefined {
+  const isWindows = process.platform === 'win32'
+  const home = isWindows ? process.env.APPDATA : process.env.HOME
+  const path = home && join(home, isWindows ? 'postgresql' : '.postgresql', 'root.crt')
+  return path && existsSync(path) ? path : undefined
 }
 
 function checkUrl(url: Settings, endpoints: readonly Endpoint[]): void {
@@ -88,7 +103,7 @@ function readVariables(url: Settings): Map<Name, string> {
   }
   // libpq has no `no-verify`, so its root certificate is not meant for that mode.
   if ((url.get('sslmode') ?? settings.get('sslmode')) === 'no-verify') settings.delete('sslrootcert')
-  // libpq finds the other half of a client certificate in the home directory, which Holdfast does not read.
+  // libpq finds the other half of a client certificate in the home directory, where Holdfast does not look for it.
   const pair = ['sslcert', 'sslkey'] as const
   if (!pair.every((name) => url.has(name) || settings.has(name))) for (const name of pair) settings.delete(name)
   return settings

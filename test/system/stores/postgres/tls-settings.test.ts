@@ -1,4 +1,6 @@
 /** Compares Holdfast's TLS settings with those of psql and pg, on a server with a self-signed certificate. */
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
 import { connect, defineJob, handle } from 'holdfast'
 import { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
@@ -87,6 +89,20 @@ test.each([
 ])('?%s with the variables %j accepts only a trusted certificate', async (query, variables) => {
   expect(await holdfastConnects(prepare(offering, query, variables))).toBe(false)
   expect(await holdfastConnects(prepare(offering, `${query}&sslrootcert=RIGHT`, variables))).toBe(true)
+})
+
+test('sslmode=require checks the authority in ~/.postgresql/root.crt, as psql does', async () => {
+  const withRoot = (trusted: PostgresServer, query: string): string => {
+    const url = prepare(offering, query, '')
+    const home = join(offering.folder, `home-${trusted.port}`)
+    cpSync(trusted.certificatePath, join(home, '.postgresql/root.crt'))
+    vi.stubEnv('HOME', home)
+    return url
+  }
+  await expect(connect(withRoot(requiring, 'sslmode=require'), { logger: silent })).rejects.toThrow('root.crt')
+  expect(await holdfastConnects(withRoot(offering, 'sslmode=require'))).toBe(true)
+  for (const query of ['', 'sslmode=no-verify', 'sslmode=require&sslrootcert=RIGHT'])
+    expect([query, await holdfastConnects(withRoot(requiring, query))]).toEqual([query, true])
 })
 
 test.each([
