@@ -18,17 +18,26 @@ export function holdsCredentials(ownerKey: string, key: string, value: unknown):
   if (/^request_?headers$/i.test(key) || (/headers?$/i.test(ownerKey) && SECRET_HEADER.test(key))) return true
   if (typeof value !== 'object' || value === null || ownerKey === 'data') return false
   if (!(REQUEST_KEY.test(key) || key === 'client') || Array.isArray(value)) return false
-  return 'pipe' in value || 'headers' in value || hasSecretKey(value)
+  return 'pipe' in value || mayBeSecret(value, 'headers') || hasSecretKey(value)
 }
 
 /** True for a secret that `holdsCredentials` misses if headers or a request are logged by themselves, or renamed. */
 export function isLooseCredential(owner: object, key: string, value: unknown): boolean {
   if (key === 'rawHeaders' || key === '_header') return true
   if (SECRET_HEADER_NAME.test(key)) return typeof value === 'string' || Array.isArray(value)
-  return SECRET_KEY.test(key) && Object.hasOwn(owner, 'headers')
+  return SECRET_KEY.test(key) && Object.hasOwn(owner, 'headers') && mayBeSecret(owner, key)
 }
 
-const hasSecretKey = (value: object): boolean => Object.keys(value).some((key) => SECRET_KEY.test(key))
+/** False for a flag, an unset field or a count of tokens. A getter is not called, so its value may be a secret. */
+function mayBeSecret(owner: object, key: string): boolean {
+  const property = Object.getOwnPropertyDescriptor(owner, key)
+  if (property === undefined || !('value' in property)) return key in owner
+  const value: unknown = property.value
+  return typeof value === 'number' ? !/token$/i.test(key) : typeof (value ?? false) !== 'boolean'
+}
+
+const hasSecretKey = (value: object): boolean =>
+  Object.keys(value).some((key) => SECRET_KEY.test(key) && mayBeSecret(value, key))
 
 /** True for an object such as a session, which has both a secret and a method. */
 export const isSession = (value: object): boolean =>

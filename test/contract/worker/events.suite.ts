@@ -5,7 +5,7 @@ import { eventsOf, eventually, nextEvent } from '../../support/event.ts'
 import { claim } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
-const input = { secret: 'text', at: new Date(5) }
+const input = { secret: 'marked text', at: new Date(5) }
 
 export function eventsSuite({ harness }: SuiteContext): void {
   it('emits active before each attempt, and gives the input to every listener without exposing it to logs', async () => {
@@ -30,7 +30,7 @@ export function eventsSuite({ harness }: SuiteContext): void {
     expect(seen.join()).toBe('active 1,handler 1,failed 1,retrying 1,active 2,handler 2,progress 2,completed 2')
     expect(events[0]).toEqual({ jobId: id, type: 'task', queue: 'default', attempt: 1, workerId: worker.id })
     for (const event of events) expect(event.input).toEqual(input)
-    expect(JSON.stringify(events)).not.toContain('secret')
+    expect(JSON.stringify(events)).not.toMatch(/"secret"|marked text/)
   })
 
   it('emits active for each job of a batch, and for a job in a thread', async () => {

@@ -10,6 +10,9 @@ it.each([
   ["postgres://app:a/b?c#d'e@db/shop", 'postgres://***@db/shop'],
   ['redis://:p@ss@cache:6379', 'redis://***@cache:6379'],
   ['https://token@git.example.org/a.git', 'https://***@git.example.org/a.git'],
+  ['http://CORP\\ada@corp:a,b@proxy', 'http://***@proxy'],
+  ['sqlserver://db:1433;user=app;password=abc', 'sqlserver://db:1433;user=app;password=***'],
+  ['POST /oauth?refresh_token=abc', 'POST /oauth?refresh_token=***'],
   ['GET /v1?page=2&api_key=abc&access_token=def failed', 'GET /v1?page=2&api_key=***&access_token=*** failed'],
   ['{"Authorization":"Basic YTpi=="}', '{"Authorization":"Basic ***"}'],
 ])('masks %s', (text, masked) => {
@@ -20,11 +23,31 @@ it.each([
   'http://localhost:4873/@scope/name',
   'http://[::1]:80/@scope/name',
   'https://example.org/?to=a@example.org',
+  'Acme,https://example.org,ada@example.org',
+  '<a href=https://example.org>ada@example.org</a>',
+  JSON.stringify('https://example.org\nada@example.org'),
   'at run (file:///C:/app/node_modules/@scope/name/index.js:1:2)',
   'Basic authentication failed for a@example.org',
 ])('leaves %s unchanged', (text) => {
   expect(mask(text)).toBe(text)
 })
+
+it.each([
+  { token: 412, key: 'a/b', email: 'ada@example.org' },
+  { options: { token: 12, model: 'small' } },
+  { options: { headers: true, delimiter: ',' } },
+  { client: { name: 'Acme', auth: true }, config: { retries: 3, password: null } },
+  { headers: ['id', 'name'], token: 7 },
+])('logs the ordinary fields %j unchanged', (fields) => {
+  expect(loggedLine(fields, '').fields).toEqual(fields)
+})
+
+it.each([{ password: 1234 }, { token: 'abc' }, { auth: { user: 'app' } }, new Request('http://localhost')])(
+  'leaves out the configuration %j',
+  (config) => {
+    expect(loggedLine({ config }, '').fields).toEqual({})
+  },
+)
 
 it('leaves no part of a password at the cut of a long text', () => {
   for (let padding = 0; padding < 40; padding += 1) {
@@ -35,7 +58,7 @@ it('leaves no part of a password at the cut of a long text', () => {
 })
 
 // A pattern that takes quadratic time would need hours for these.
-it.each(['a', 'a://', 'a://b:c', 'a://b:c/', ':', '1', '?token', 'authorization: ', '\\'])(
+it.each(['a', 'a://', 'a://b:c', 'a://b:c/', ':', ',', '@', '1', '?token', 'authorization: ', '\\'])(
   'masks many times %s',
   (unit) => {
     for (const start of ['', 'a://', 'a://b:', '?token='])
