@@ -55,6 +55,12 @@ function ownData(value: object, key: string): unknown {
   }
 }
 
+/** `fetch` also takes its headers as a list of names and values. */
+function isSecretPair(listKey: string, item: unknown): boolean {
+  const name = /headers$/i.test(listKey) && Array.isArray(item) ? ownData(item, '0') : undefined
+  return typeof name === 'string' && holdsCredentials(listKey, name, undefined)
+}
+
 /** Returns the name of an object's class, for error messages. */
 export function classNameOf(value: object): string {
   const ctor: unknown = Reflect.get(value, 'constructor')
@@ -146,7 +152,7 @@ class PlainCopier {
     if (ArrayBuffer.isView(value)) return `[${value.byteLength} bytes]`
     if (this.formatError !== null && isError(value)) return this.copy(this.formatError(value), depth)
     if (depth >= this.limits.depth) return Array.isArray(value) ? '[array]' : '[object]'
-    return Array.isArray(value) ? this.copyArray(value, depth) : this.copyProperties(value, depth, ownKey)
+    return Array.isArray(value) ? this.copyArray(value, depth, ownKey) : this.copyProperties(value, depth, ownKey)
   }
 
   private copyProperties(value: object, depth: number, ownKey: string): object {
@@ -165,14 +171,15 @@ class PlainCopier {
     return copy
   }
 
-  private copyArray(value: readonly unknown[], depth: number): unknown {
+  private copyArray(value: readonly unknown[], depth: number, ownKey: string): unknown {
     const copy: unknown[] = []
     for (let index = 0; index < value.length; index += 1) {
       if (this.partsLeft <= 0) {
         copy.push('[more]')
         break
       }
-      copy.push(this.copy(ownData(value, String(index)), depth + 1) ?? null)
+      const item = ownData(value, String(index))
+      if (!isSecretPair(ownKey, item)) copy.push(this.copy(item, depth + 1) ?? null)
     }
     return copy
   }

@@ -12,6 +12,8 @@ it.each([
   ['https://token@git.example.org/a.git', 'https://***@git.example.org/a.git'],
   ['http://CORP\\ada@corp:a,b@proxy', 'http://***@proxy'],
   ['sqlserver://db:1433;user=app;password=abc', 'sqlserver://db:1433;user=app;password=***'],
+  ['GET /a.png?X-Amz-Expires=60&X-Amz-Signature=abc', 'GET /a.png?X-Amz-Expires=60&X-Amz-Signature=***'],
+  ['GET /a.png?sp=r&sig=abc&api-key=def&id_token=ghi', 'GET /a.png?sp=r&sig=***&api-key=***&id_token=***'],
   ['POST /oauth?refresh_token=abc', 'POST /oauth?refresh_token=***'],
   ['GET /v1?page=2&api_key=abc&access_token=def failed', 'GET /v1?page=2&api_key=***&access_token=*** failed'],
   ['{"Authorization":"Basic YTpi=="}', '{"Authorization":"Basic ***"}'],
@@ -48,6 +50,14 @@ it.each([{ password: 1234 }, { token: 'abc' }, { auth: { user: 'app' } }, new Re
     expect(loggedLine({ config }, '').fields).toEqual({})
   },
 )
+
+it('leaves out a secret header that is given as a pair', () => {
+  const headers = [
+    ['Authorization', 'Bearer abc'],
+    ['accept', 'text/csv'],
+  ]
+  expect(loggedLine({ headers }, '').fields).toEqual({ headers: [['accept', 'text/csv']] })
+})
 
 it('leaves no part of a password at the cut of a long text', () => {
   for (let padding = 0; padding < 40; padding += 1) {
