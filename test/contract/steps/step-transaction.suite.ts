@@ -93,6 +93,7 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
     }
 
     for (const where of ['inline', 'thread', 'process']) {
+      // Guarantees: M8.
       it(`${where}: commits the enqueue, publish and event of a transaction with its last try`, async () => {
         const { job, stored } = await runJoins(where, { failsOnce: true })
         expect([job?.state, stored]).toEqual(['completed', [['order'], ['order'], true]])
