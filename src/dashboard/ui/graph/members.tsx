@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import type { GroupMembers, GroupNode, NodeStatus } from '../../graph-api.ts'
-import { ActionButton } from '../parts/action-button.tsx'
+import { ViewButton } from '../parts/button.tsx'
 import { number } from '../parts/format.ts'
 import { shortId } from '../parts/job-link.tsx'
 import { Loaded } from '../parts/notice.tsx'
@@ -47,7 +47,7 @@ export function Members({ group, everyMs, onClose }: { group: GroupNode; everyMs
         </h3>
         {counts.map(([each, count]) => filter(each, `${number(count)} ${statusLabel(each)}`))}
         {filter('', 'All')}
-        <ActionButton label="Close" run={onClose} />
+        <ViewButton label="Close" run={onClose} />
       </header>
       <Loaded resource={resource} lines={2}>
         {({ members }) => (members.length === 0 ? <p class="muted">No matching jobs.</p> : <Rows members={members} />)}
@@ -57,8 +57,8 @@ export function Members({ group, everyMs, onClose }: { group: GroupNode; everyMs
           <span class="muted">
             {number(Math.min(from + 1, matching))}–{number(Math.min(from + PAGE_SIZE, matching))} of {number(matching)}
           </span>
-          <ActionButton label="Previous" isDisabled={from === 0} run={() => turnPage(-1)} />
-          <ActionButton label="Next" isDisabled={from + PAGE_SIZE >= matching} run={() => turnPage(1)} />
+          <ViewButton label="Previous" isDisabled={from === 0} run={() => turnPage(-1)} />
+          <ViewButton label="Next" isDisabled={from + PAGE_SIZE >= matching} run={() => turnPage(1)} />
         </div>
       )}
     </section>

@@ -1,6 +1,8 @@
 /** The dashboard's buttons. */
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
+import { focusMain } from '../focus.ts'
 import { Icon, type IconName } from './icon.tsx'
 
 export interface ButtonProps {
@@ -14,29 +16,48 @@ export interface ButtonProps {
   readonly isDisabled?: boolean | undefined
   /** The object of the action, appended to the label for screen readers: "Resume mail". */
   readonly about?: string | undefined
+  /** Enter in a field of the surrounding form clicks a `submit` button. */
+  readonly type?: 'button' | 'submit'
 }
 
-/** A button for asynchronous actions. It ignores clicks while its action runs, so that a double click acts once. */
-export function Button({ label, run, onError, kind = 'plain', icon, isDisabled = false, about }: ButtonProps) {
+/** Two taps or key presses within this time count as one, however fast the server responds. */
+const REPEAT_MS = 500
+
+// A held Enter key would otherwise open a dialog, confirm it, and press the button that gets the focus next.
+addEventListener('keydown', (event) => {
+  if (event.repeat && event.key === 'Enter' && !(event.target instanceof HTMLTextAreaElement)) event.preventDefault()
+})
+
+/** A button for actions. A repeated click runs the action once. */
+export function Button({ label, run, onError, kind = 'plain', icon, isDisabled, about, type = 'button' }: ButtonProps) {
+  const button = useRef<HTMLButtonElement>(null)
   const isBusy = useSignal(false)
-  const onClick = async (): Promise<void> => {
-    if (isBusy.peek()) return
-    isBusy.value = true
+  // An action often removes its own button.
+  useLayoutEffect(() => () => void (document.activeElement === button.current && focusMain()), [])
+  const onClick = async ({ detail: clickCount }: MouseEvent): Promise<void> => {
+    // The first click of a double click may have hit another button, which this one has replaced.
+    if (isBusy.peek() || clickCount > 1) return
+    const startedAt = performance.now()
     try {
-      await run()
+      const request = run()
+      if (!(request instanceof Promise)) return
+      isBusy.value = true
+      await request
     } catch (error) {
       onError(error)
     }
-    isBusy.value = false
+    setTimeout(() => (isBusy.value = false), startedAt + REPEAT_MS - performance.now())
   }
   return (
     <button
-      type="button"
+      ref={button}
+      type={type}
       class={`button is-${kind}`}
       disabled={isDisabled}
       aria-busy={isBusy.value}
+      aria-disabled={isBusy.value}
       aria-label={about && `${label} ${about}`}
-      onClick={() => void onClick()}
+      onClick={(event) => void onClick(event)}
     >
       {icon && <Icon name={icon} />}
       {label}
@@ -44,9 +65,17 @@ export function Button({ label, run, onError, kind = 'plain', icon, isDisabled =
   )
 }
 
-/** A button that only changes the view. `isPressed` makes it a toggle. */
-export const ViewButton = (props: { label: ComponentChildren; run: () => void; isPressed?: boolean }) => (
-  <button type="button" class="button is-plain" aria-pressed={props.isPressed} onClick={props.run}>
-    {props.label}
+interface ViewButtonProps {
+  readonly label: ComponentChildren
+  readonly run: () => void
+  /** Makes the button a toggle. */
+  readonly isPressed?: boolean
+  readonly isDisabled?: boolean
+}
+
+/** A button that only changes the view, so every click counts. */
+export const ViewButton = ({ label, run, isPressed, isDisabled }: ViewButtonProps) => (
+  <button type="button" class="button is-plain" aria-pressed={isPressed} disabled={isDisabled} onClick={run}>
+    {label}
   </button>
 )

@@ -2,9 +2,12 @@
 
 import { signal, useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
-import { useEffect, useId, useRef } from 'preact/hooks'
+import { useId, useLayoutEffect, useRef } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
+import { focusMain } from '../focus.ts'
 import { Button, ViewButton } from './button.tsx'
 import { TextField } from './form.tsx'
+import { showError } from './toast.tsx'
 
 export interface DialogOptions {
   readonly title: string
@@ -21,32 +24,58 @@ export interface DialogOptions {
 
 const current = signal<DialogOptions | null>(null)
 
-export const openDialog = (options: DialogOptions): void => {
-  current.value = options
-}
+/** The page on which the user last clicked or typed. */
+let actedOn = location.href
+for (const type of ['click', 'keydown']) addEventListener(type, () => (actedOn = location.href), { capture: true })
 
-const closeDialog = (): void => {
-  current.value = null
+/** A dialog belongs to its page. It does not open if the user has navigated away while its content was loading. */
+export function openDialog(options: DialogOptions): void {
+  if (actedOn === location.href) current.value = options
 }
 
 export function Dialog() {
+  const { url } = useLocation()
+  useLayoutEffect(() => {
+    current.value = null
+  }, [url])
   const options = current.value
-  return options && <OpenDialog key={options.title} {...options} />
+  return options && <OpenDialog key={options.title} options={options} />
+}
+
+/** Shows the dialog, and returns a function that closes it. Closing returns the focus to the button that opened it. */
+function showModal(dialog: HTMLDialogElement): () => void {
+  dialog.showModal()
+  // The browser would focus a link in the text, and Enter would follow it.
+  dialog.querySelector<HTMLElement>('input, select, textarea, footer button')?.focus()
+  return () => {
+    dialog.close()
+    if (document.activeElement === document.body || dialog.contains(document.activeElement)) focusMain()
+  }
 }
 
 /** `1,200` and `1 200` both confirm `1200`. */
 const withoutGaps = (text: string): string => text.replace(/[\s,]/g, '')
 
-function OpenDialog({ title, body, label, isDestructive = false, confirmationText, run }: DialogOptions) {
+function OpenDialog({ options }: { options: DialogOptions }) {
+  const { title, body, label, isDestructive = false, confirmationText, run } = options
   const dialog = useRef<HTMLDialogElement>(null)
   const headingId = useId()
   const typedText = useSignal('')
   const errorMessage = useSignal<string | null>(null)
-  useEffect(() => dialog.current?.showModal(), [])
+  useLayoutEffect(() => (dialog.current === null ? undefined : showModal(dialog.current)), [])
+  // A request can outlast its dialog. It must then neither close the next dialog nor lose its error.
+  const isOpen = (): boolean => current.peek() === options
+  const close = (): void => {
+    if (isOpen()) current.value = null
+  }
+  const onError = (error: unknown): void => {
+    if (isOpen()) errorMessage.value = error instanceof Error ? error.message : String(error)
+    else showError(error)
+  }
   const confirm = async (): Promise<void> => {
     errorMessage.value = null
     await run?.()
-    closeDialog()
+    close()
   }
   const prompt = (
     <>
@@ -54,29 +83,32 @@ function OpenDialog({ title, body, label, isDestructive = false, confirmationTex
     </>
   )
   return (
-    <dialog ref={dialog} aria-labelledby={headingId} onClose={closeDialog}>
-      <h2 id={headingId}>{title}</h2>
-      <div class="dialog-body">{body}</div>
-      {confirmationText !== undefined && <TextField label={prompt} text={typedText} autocomplete="off" />}
-      {errorMessage.value && (
-        <p class="error-text" role="alert">
-          {errorMessage.value}
-        </p>
-      )}
-      <footer>
-        <ViewButton label={label === undefined ? 'Close' : 'Go back'} run={() => dialog.current?.close()} />
-        {label !== undefined && (
-          <Button
-            label={label}
-            kind={isDestructive ? 'danger' : 'main'}
-            isDisabled={
-              confirmationText !== undefined && withoutGaps(typedText.value) !== withoutGaps(confirmationText)
-            }
-            run={confirm}
-            onError={(error) => (errorMessage.value = error instanceof Error ? error.message : String(error))}
-          />
+    <dialog ref={dialog} aria-labelledby={headingId} onClose={close}>
+      <form onSubmit={(event) => event.preventDefault()}>
+        <h2 id={headingId}>{title}</h2>
+        <div class="dialog-body">{body}</div>
+        {confirmationText !== undefined && <TextField label={prompt} text={typedText} autocomplete="off" />}
+        {errorMessage.value && (
+          <p class="error-text" role="alert">
+            {errorMessage.value}
+          </p>
         )}
-      </footer>
+        <footer>
+          <ViewButton label={label === undefined ? 'Close' : 'Go back'} run={close} />
+          {label !== undefined && (
+            <Button
+              type="submit"
+              label={label}
+              kind={isDestructive ? 'danger' : 'main'}
+              isDisabled={
+                confirmationText !== undefined && withoutGaps(typedText.value) !== withoutGaps(confirmationText)
+              }
+              run={confirm}
+              onError={onError}
+            />
+          )}
+        </footer>
+      </form>
     </dialog>
   )
 }
