@@ -1,6 +1,6 @@
 /**
  * The route table. Most screens are in one bundle, because an extra request, which must pass `authorize`, costs more
- * than their size. The screens of workers, entities and optional features load on demand.
+ * than their size. The screens of one queue, workers, entities and optional features load on demand.
  */
 
 import type { FunctionComponent } from 'preact'
@@ -12,7 +12,6 @@ import { DeadScreen } from './screens/dead.tsx'
 import { JobScreen } from './screens/job.tsx'
 import { JobsScreen } from './screens/jobs.tsx'
 import { OverviewScreen } from './screens/overview.tsx'
-import { QueueScreen } from './screens/queue.tsx'
 import { QueuesScreen } from './screens/queues.tsx'
 
 export interface Screen {
@@ -38,6 +37,7 @@ const optionalScreen = lazyScreens<
   | 'JobTypeScreen'
   | 'JobTypesScreen'
   | 'OperationScreen'
+  | 'QueueScreen'
   | 'SchedulesScreen'
   | 'StreamsScreen'
   | 'TopicsScreen'
@@ -47,7 +47,7 @@ const optionalScreen = lazyScreens<
 export const SCREENS: readonly Screen[] = [
   { path: '/', component: OverviewScreen, nav: { name: 'Overview', icon: 'overview', letter: 'o' } },
   { path: '/queues', component: QueuesScreen, nav: { name: 'Queues', icon: 'queues', letter: 'q' } },
-  { path: '/queues/:queue', component: QueueScreen },
+  { path: '/queues/:queue', component: optionalScreen('QueueScreen') },
   { path: '/jobs', component: JobsScreen, nav: { name: 'Jobs', icon: 'jobs', letter: 'j' } },
   { path: '/jobs/:queue/:id', component: JobScreen },
   {
