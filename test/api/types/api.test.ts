@@ -51,7 +51,7 @@ test('types the key functions of unique and debounce, and the input of update', 
   defineJob<{ at: Date }>('index', { debounce: { key: ({ at }) => at, wait: '1s' } })
   const hf = await connect('memory:')
   const { id } = await hf.enqueue(sync, { id: 1 })
-  await hf.update(id, { job: sync, input: { id: 2 } })
+  await hf.update(id, { job: sync, input: { id: 1 } })
   await hf.findByKey(sync, 1)
   const never = async (): Promise<void> => {
     // @ts-expect-error the input does not match the job definition

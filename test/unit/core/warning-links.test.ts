@@ -37,13 +37,13 @@ test('a logger that takes the message first receives the link', async () => {
   const warn = vi.fn()
   const hf = await connect('memory:', { logger: { ...console, warn } })
   try {
-    const { id } = await hf.enqueue(defineJob('charge', { onCancelled: defineJob('refund') }), {})
-    await hf.remove(id)
+    await hf.enqueue(defineJob('charge', { onCancelled: defineJob('refund') }), {})
+    await hf.purge('default', { state: 'queued' })
   } finally {
     vi.unstubAllEnvs()
     await hf.close()
   }
-  const docs = `node_modules/holdfast/${PAGE}#unfinished_job_deleted`
+  const docs = `node_modules/holdfast/${PAGE}#purge_incomplete`
   expect(warn).toHaveBeenCalledWith(expect.any(String), expect.objectContaining({ docs }))
 })
 

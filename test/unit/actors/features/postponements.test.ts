@@ -8,6 +8,7 @@ const worker = (version: number, isStopping = false) => ({
   ...{ isStopping, queues: ['q'], types: ['cart'], moreQueues: 0, moreTypes: 0 },
   definitions: [{ type: 'cart', entity: { queue: 'q', version } }],
 })
+const isNewer = ({ version }: { version: number }) => version >= 3
 
 it('makes a postponed backlog due when a matching worker appears, and claims again later', async () => {
   let now = 0
@@ -18,10 +19,10 @@ it('makes a postponed backlog due when a matching worker appears, and claims aga
     return { workers: [...workers], jobs: queries.map(({ id }) => ({ steps: id === '999' ? [{}] : [] })) }
   }
   const postponements = new Postponements({ backend: { ask }, clock: { monotonic: () => now }, meter: {} } as never)
-  for (let id = 0; id < 1_000; id++) expect(await postponements.delayFor(message(id), 3)).toBe(1_000 + 10 * id)
+  for (let id = 0; id < 1_000; id++) expect(await postponements.delayFor(message(id), isNewer)).toBe(1_000 + 10 * id)
   workers.push(worker(3))
   now = 1_000
-  expect([await postponements.delayFor(message(0), 3), postponements.isHandingOver]).toEqual([0, true])
+  expect([await postponements.delayFor(message(0), isNewer), postponements.isHandingOver]).toEqual([0, true])
   // The others are due within a second, or have steps.
   expect(promoted).toEqual(Array.from({ length: 898 }, (_, index) => `${101 + index}`))
   now = 4_000

@@ -4,7 +4,7 @@ import { passedFailures } from '#dist/src/rules/steps/passed-failures.js'
 
 const step = (name: string, outcome: 'done' | 'failed') =>
   ({ name, kind: 'step', outcome, leaseEpoch: 1, durationMs: 1 }) as const
-const endedBy = (name: string) => ({ code: 'STEP_FAILED', message: `the step '${name}' failed for good: down` })
+const endedBy = (name: string) => ({ code: 'STEP_FAILED', message: 'down', step: name })
 
 it('takes any later result of release 1.1.0 for a fallback', () => {
   const heads = [step('card', 'failed'), step('invoice', 'done'), step('ship', 'failed')]
