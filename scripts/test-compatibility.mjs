@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { runnerImport } from 'vite'
 import { PREVIOUS } from '../test/released/releases.mjs'
-import { BREAKS } from '../test/tools/compatibility/breaks.mjs'
-import { assemble, compileTypeTests, runPrograms } from '../test/tools/compatibility/programs.mjs'
+import { BREAKS, UPGRADES } from '../test/tools/compatibility/breaks.mjs'
+import { applyUpgrades, assemble, compileTypeTests, runPrograms } from '../test/tools/compatibility/programs.mjs'
 import { surfaceOf } from '../test/tools/compatibility/surface.mjs'
 import { judge } from '../test/tools/compatibility/verdict.mjs'
 
@@ -28,6 +28,8 @@ console.log(`  ${names.length - vanished.length} of ${names.length} undeprecated
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'holdfast-compatibility-')))
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
 assemble(PREVIOUS.commit, folder)
+const steps = anchorsOf(join(root, 'docs/reference/upgrading.md'))
+const upgradeErrors = applyUpgrades(folder, UPGRADES, steps)
 
 console.log(`> type tests of ${PREVIOUS.version}`)
 const typeErrors = compileTypeTests(folder)
@@ -39,8 +41,9 @@ const { tests, errors } = await runPrograms(folder)
 const failedTests = tests.filter(({ state }) => state !== 'passed')
 
 const differences = [...vanished, ...typeErrors, ...failedTests]
-const failures = [...errors, ...judge(differences, BREAKS, anchorsOf(join(root, 'docs/reference/upgrading.md')))]
+const failures = [...upgradeErrors, ...errors, ...judge(differences, BREAKS, steps)]
 for (const [name, step] of Object.entries(BREAKS)) console.log(`- intended break (#${step}): ${name}`)
+for (const { step, files } of UPGRADES) console.log(`- upgraded (#${step}): ${files.join(', ')}`)
 for (const failure of failures) console.log(`! ${failure}`)
 const seconds = Math.round((performance.now() - startedAt) / 1000)
 console.log(`${Math.floor(seconds / 60)} min ${seconds % 60} s`)

@@ -1,6 +1,6 @@
 // Runs the programs of a release's manual, its examples and its type tests against the current build.
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { rerunStartupFailures, runVitest } from '../../../scripts/test-vitest.mjs'
@@ -48,6 +48,19 @@ export function assemble(commit, folder) {
   }
   const input = execFileSync('git', ['archive', commit, ...FROM_RELEASE], { cwd: ROOT, maxBuffer: 2 ** 28 })
   execFileSync('tar', ['-xf', '-'], { cwd: folder, input })
+}
+
+/** Edits the assembled programs as their users would, and returns one message for each edit that does not apply. */
+export function applyUpgrades(folder, upgrades, steps) {
+  return upgrades.flatMap(({ step, files, from, to }) =>
+    files.flatMap((file) => {
+      const text = readFileSync(join(folder, file), 'utf8')
+      if (!steps.includes(step)) return `upgrading.md has no step #${step} for: ${file}`
+      if (!text.includes(from)) return `listed in breaks.mjs, but not found in ${file}: ${from}`
+      writeFileSync(join(folder, file), text.replaceAll(from, to))
+      return []
+    }),
+  )
 }
 
 /** Returns one difference for each compiler error in the type tests and the examples. */
