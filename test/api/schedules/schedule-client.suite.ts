@@ -40,6 +40,18 @@ export function scheduleClientSuite({ capabilities, harness }: SuiteContext): vo
   }
 
   describe('schedules', () => {
+    it.each([
+      ['idempotencyKey', { ...hourly, idempotencyKey: 'k' }],
+      ['cron', { cron: '0 0 9 ? * 2' }],
+    ])('rejects a misleading %s, and keeps the stored schedule', async (field, options) => {
+      const hf = await harness().connect()
+      await begin(hf)
+      for (const id of ['a', 'b'])
+        await expect(hf.schedule(id, report, input, options)).rejects.toMatchObject({ details: { field } })
+      expect(await hf.schedules()).toMatchObject([{ id: 'a' }])
+      expect((await hf.schedule('a', report, input, hourly)).outcome).toBe('unchanged')
+    })
+
     it('reads one schedule, and pages by prefix', async () => {
       const hf = await harness().connect()
       const inside = ['t%', 't%1', 't%B', 't%a', 't%é']

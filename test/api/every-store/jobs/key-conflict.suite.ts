@@ -58,20 +58,33 @@ export function keyConflictSuite({ harness, capabilities }: SuiteContext): void 
       expect(await typesIn(hf)).toEqual(['audit', 'receipt'])
     })
 
-    it('stores no part of a graph', async () => {
+    it('leaves out only its descendants in a graph, so that a corrected call runs each job once', async () => {
       const hf = await harness().connect()
-      const { id } = await hf.enqueue(receipt, 1, key)
-      const graph = hf.enqueueMany([
-        { job: 'notify', input: 1, options: { after: ['ship'] } },
-        { job: 'pack', input: 1, as: 'pack' },
-        { job: 'label', input: 1, options: { after: ['pack'] } },
-        { job: ship, input: 1, as: 'ship', options: { ...key, after: ['pack'] } },
-      ])
-      await expect(graph).rejects.toMatchObject({
+      const { id } = await hf.enqueue(receipt, 1, { ...key, queue: 'late' })
+      const enqueueGraph = (shipKey: string) =>
+        hf.enqueueMany([
+          { job: 'survey', input: 1, options: { after: ['notify'] } },
+          { job: 'notify', input: 1, as: 'notify', options: { after: ['ship'] } },
+          { job: 'pack', input: 1, as: 'pack', options: { idempotencyKey: 'pack' } },
+          { job: ship, input: 1, as: 'ship', options: { idempotencyKey: shipKey, queue: 'late', after: ['pack'] } },
+          { job: 'label', input: 1, as: 'label', options: { idempotencyKey: 'label', after: ['pack'] } },
+          { job: 'scan', input: 1, options: { idempotencyKey: 'scan', after: ['label'] } },
+        ])
+      const ran: string[] = []
+      const handlers = ['pack', 'label', 'scan', 'ship', 'notify', 'survey'].map((type) =>
+        handle(defineJob(type), () => void ran.push(type)),
+      )
+      const anId = expect.any(String)
+      await expect(enqueueGraph('order:9')).rejects.toMatchObject({
         code,
-        details: { index: 3, jobId: id, stored: [null, null, null, null] },
+        details: { index: 3, jobId: id, stored: [null, null, anId, null, anId, anId] },
       })
-      expect(await typesIn(hf)).toEqual(['receipt'])
+      await hf.runUntilEmpty({ handlers })
+      expect(ran).toEqual(['pack', 'label', 'scan'])
+      await hf.cancel(id)
+      await enqueueGraph('ship:9')
+      await hf.runUntilEmpty({ handlers, queues: ['default', 'late'] })
+      expect(ran).toEqual(['pack', 'label', 'scan', 'ship', 'notify', 'survey'])
     })
 
     it('dead-letters a handler that does not catch the error, without a retry', async () => {
