@@ -7,6 +7,7 @@
 import { types } from 'node:util'
 import { toFailure } from '../src/core/failure.ts'
 import { Inspection } from '../src/core/values/inspection.ts'
+import { isLostPartError } from '../src/core/values/lost-parts.ts'
 import { placeholderFor, withPlaceholders } from '../src/core/values/structured-clone.ts'
 
 /** Beyond this many parts, copies are memoized, because a value may refer to the same parts many times. */
@@ -48,6 +49,7 @@ class Copier extends Inspection {
   }
 
   protected override describeThrown(thrown: unknown): string {
+    if (isLostPartError(thrown)) throw thrown
     return `cannot be serialized: ${toFailure(thrown).message}`
   }
 }

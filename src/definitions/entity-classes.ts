@@ -3,8 +3,8 @@
 import type { StandardSchemaV1 } from '@standard-schema/spec'
 import { type ListedClass, markInstance, restoreInstance } from '../core/values/classes.ts'
 import { lostClassProblem } from '../core/values/lost-class.ts'
-import { convertIntactParts } from '../core/values/lost-parts.ts'
-import { escapeKeys, mapObjects, type Replace, unescapeKeys } from '../core/values/map-objects.ts'
+import { mapIntactParts } from '../core/values/lost-parts.ts'
+import { escapeKeys, type Replace, unescapeKeys } from '../core/values/map-objects.ts'
 
 export interface HasClasses {
   readonly classes?: readonly ListedClass[]
@@ -18,7 +18,7 @@ const converter =
     // The values of a machine have further markers, and the machine escapes their keys itself.
     const convertOther = 'machine' in entity ? undefined : convertKeys
     const replace: Replace = (object, map) => convertInstance(classes, object, map) ?? convertOther?.(object, map)
-    return convertIntactParts(value, (intact) => mapObjects(intact, replace)) as Value
+    return mapIntactParts(value, replace) as Value
   }
 
 /** Throws INVALID_PAYLOAD for an instance that could not be restored. */

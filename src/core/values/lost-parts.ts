@@ -4,9 +4,9 @@
  * when they are read.
  */
 import { types } from 'node:util'
-import { HoldfastError } from '../errors.ts'
+import { HoldfastError, isHoldfastError } from '../errors.ts'
 import { toProperty } from './inspection.ts'
-import { mapObjects } from './map-objects.ts'
+import { mapObjects, type Replace } from './map-objects.ts'
 
 /** This key is stored. Its value says what the part was. */
 export const LOST_KEY = '$holdfast$leftOut'
@@ -37,6 +37,27 @@ export function unreadableObject(fail: () => never, target: object = {}): object
   return new Proxy(target, { get: (_, key) => (isProbe(key) ? Reflect.get(target, key) : fail()) })
 }
 
+const [COPY_START, COPY_END] = [Symbol('holdfast.copyStart'), Symbol('holdfast.copyEnd')]
+
+/**
+ * Lets a spread, a rest pattern or `Object.assign` copy an object with guards. The copy gets a placeholder for each, so
+ * the part stays lost there. Only these operations also describe the symbol keys, so two such keys enclose the others.
+ */
+function copyable(owner: object, placeholders: ReadonlyMap<string | symbol, object>): object {
+  let isCopying = false
+  Object.defineProperties(owner, { [COPY_START]: {}, [COPY_END]: {} })
+  return new Proxy(owner, {
+    ownKeys: () => [...new Set([COPY_START, ...Reflect.ownKeys(owner)])],
+    getOwnPropertyDescriptor(_, key) {
+      if (key === COPY_START || key === COPY_END) isCopying = key === COPY_START
+      return Reflect.getOwnPropertyDescriptor(owner, key)
+    },
+    get: (_, key) =>
+      (isCopying && Reflect.getOwnPropertyDescriptor(owner, key)?.get && placeholders.get(key)) ||
+      Reflect.get(owner, key),
+  })
+}
+
 class Guards {
   constructor(private readonly source: string) {}
 
@@ -46,12 +67,15 @@ class Guards {
     if (!isObject(value) || ArrayBuffer.isView(value)) return value
     if (types.isSet(value)) return new Set([...value].map((item, index) => this.apply(item, `[...${path}][${index}]`)))
     if (types.isMap(value)) return new Map([...value].map((entry, index) => this.#applyToEntry(entry, path, index)))
+    const placeholders = new Map<string, object>()
     for (const [key, member] of Object.entries(value)) {
       const memberPath = toProperty(Array.isArray(value) ? Number(key) : key)(path)
       if (isMark(member)) this.#defineGetter(value, key, member, memberPath)
       else if (isObject(member)) Reflect.set(value, key, this.apply(member, memberPath))
+      if (isMark(member) && member.isGetter !== true && !Array.isArray(value))
+        placeholders.set(key, this.#placeholder(member, memberPath))
     }
-    return value
+    return placeholders.size === 0 ? value : copyable(value, placeholders)
   }
 
   #applyToEntry([key, item]: readonly [unknown, unknown], path: string, index: number): [unknown, unknown] {
@@ -92,9 +116,12 @@ export const sourceOfGuarded = (value: unknown): string | undefined =>
   isObject(value) ? Reflect.get(value, SOURCE) : undefined
 
 /** Copies a guarded output with marks in place of its guards, to show or forward it. Any other value is returned as is. */
-export function withLostMarks(output: unknown): unknown {
-  if (sourceOfGuarded(output) === undefined) return output
-  return mapObjects(output, (object, map) => {
+export const withLostMarks = (output: unknown): unknown =>
+  sourceOfGuarded(output) === undefined ? output : replaceGuards(output)
+
+/** Like `withLostMarks`, but always traverses the value, which may contain an output or be a part of one. */
+function replaceGuards(value: unknown): unknown {
+  return mapObjects(value, (object, map) => {
     if (MARK in object) return { ...Object(object[MARK]) }
     const properties = ArrayBuffer.isView(object) ? [] : Object.entries(Object.getOwnPropertyDescriptors(object))
     const marks = new Map(properties.flatMap(([key, { get }]) => (get && MARK in get ? [[key, get[MARK]]] : [])))
@@ -105,8 +132,27 @@ export function withLostMarks(output: unknown): unknown {
   })
 }
 
-/** Applies a conversion that reads every part of a value, which may be a guarded output. */
-export function convertIntactParts(value: unknown, convert: (value: unknown) => unknown): unknown {
+export const isLostPartError = (error: unknown): boolean => isHoldfastError(error) && error.code === 'RESULT_NOT_KEPT'
+
+/** Stores a value that may contain an output. That does not read the lost parts, which stay lost for the next reader. */
+export function storeWithLostParts<Stored>(value: unknown, store: (value: unknown) => Stored): Stored {
+  try {
+    return store(value)
+  } catch (error) {
+    if (!isLostPartError(error)) throw error
+    return store(replaceGuards(value))
+  }
+}
+
+/** Like `mapObjects`, for a value that may contain an output. Its lost parts stay lost. */
+export function mapIntactParts(value: unknown, replace: Replace): unknown {
+  const convert = (root: unknown): unknown =>
+    mapObjects(root, (object, map) => (isMark(object) ? object : replace(object, map)))
   const source = sourceOfGuarded(value)
-  return source === undefined ? convert(value) : guardLostParts(convert(withLostMarks(value)), source)
+  try {
+    if (source === undefined) return convert(value)
+  } catch (error) {
+    if (!isLostPartError(error)) throw error
+  }
+  return guardLostParts(convert(replaceGuards(value)), source ?? 'another job')
 }

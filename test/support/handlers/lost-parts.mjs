@@ -12,13 +12,17 @@ export function attempt(read) {
 export const readPrices = (output) => [output.total, output.prices.length, attempt(() => output.prices[1])]
 
 /**
- * @param {'make' | 'invoke' | 'invokeMany' | 'parent' | 'forward'} role
+ * @param {'make' | 'invoke' | 'invokeMany' | 'parent' | 'forward' | 'step'} role
  * @param {import('holdfast').JobContext} ctx
  */
 export default async function lostParts(role, ctx) {
-  if (role === 'make') return { total: 5, prices: [2, 3].map(async (price) => price) }
+  if (role === 'make') return { total: 5, prices: [2, 3].map(async (price) => price), pattern: /a/ }
   if (role === 'parent') return readPrices((await ctx.parents())[0].output)
   if (role === 'invokeMany') return readPrices((await ctx.invokeMany('make', 'prices', ['make']))[0])
   const output = await ctx.invoke('make', 'prices', 'make')
-  return role === 'invoke' ? readPrices(output) : Object.assign(output, { total: 6 })
+  if (role === 'step') {
+    const { whole, prices } = await ctx.step('keep', () => ({ whole: output, ...output }))
+    return [...readPrices(whole), attempt(() => prices[0])]
+  }
+  return role === 'invoke' ? readPrices(output) : { ...output, total: 6 }
 }

@@ -53,6 +53,18 @@ test('a lost whole output can be awaited, logged and forwarded, but not read', a
     expect(attempt(read)).toBe('RESULT_NOT_KEPT output')
 })
 
+test('a copy of an output has its intact parts, and its lost part stays lost', () => {
+  const output = Object.freeze(stored({ id: 7, total: Promise.resolve(1) }))
+  const { id: _id, ...rest } = output
+  for (const copy of [{ ...output }, Object.assign({}, output), { ...rest, id: 7 }]) {
+    expect([copy.id, Reflect.ownKeys(copy).length]).toEqual([7, 2])
+    for (const read of [() => copy.total + 1, () => JSON.stringify(copy), () => stored(copy).total])
+      expect(attempt(read)).toBe('RESULT_NOT_KEPT output.total')
+  }
+  expect(Object.keys(output)).toEqual(['id', 'total'])
+  expect(attempt(() => output.total)).toBe('RESULT_NOT_KEPT output.total')
+})
+
 test('a getter of private data throws, but not when its owner is serialized', () => {
   const price = stored(new Price())
   expect([JSON.stringify(price), attempt(() => price.cents)]).toEqual([

@@ -11,7 +11,7 @@ import type { SuiteContext } from '../../../support/suites/harness.ts'
 // Guarantees: O3.
 
 const MODULE = new URL('../../../support/handlers/lost-parts.mjs', import.meta.url)
-const prices = defineJob<'make' | 'invoke' | 'invokeMany' | 'parent' | 'forward'>('prices', {
+const prices = defineJob<'make' | 'invoke' | 'invokeMany' | 'parent' | 'forward' | 'step'>('prices', {
   workflow: true,
   retry: retry.none(),
 })
@@ -24,15 +24,16 @@ export function lostPartsSuite({ harness }: SuiteContext): void {
     await harness().worker(hf, { handlers: [handler], concurrency: 1 })
     const made = await hf.enqueue(prices, 'make')
     const child = await hf.enqueue(prices, 'parent', { after: [made.id] })
-    const run = async (role: 'invoke' | 'invokeMany' | 'forward') => (await hf.enqueue(prices, role)).result()
-    const [own, ofChild, invoked, many, forwarded] = await Promise.all([
+    const run = async (role: 'invoke' | 'invokeMany' | 'forward' | 'step') => (await hf.enqueue(prices, role)).result()
+    const [own, ofChild, invoked, many, forwarded, fromStep] = await Promise.all([
       ...[made.result(), child.result()],
-      ...[run('invoke'), run('invokeMany'), run('forward')],
+      ...[run('invoke'), run('invokeMany'), run('forward'), run('step')],
     ])
     const stored = (await hf.get(made.id))?.output
     expect([readPrices(own), readPrices(stored), ofChild, invoked]).toEqual(Array(4).fill([5, 2, LOST]))
     expect(many).toEqual([5, 2, 'RESULT_NOT_KEPT output[0].prices[1]'])
     expect(readPrices(forwarded)).toEqual([6, 2, LOST])
+    expect(fromStep).toEqual([5, 2, 'RESULT_NOT_KEPT output.whole.prices[1]', 'RESULT_NOT_KEPT output.prices[0]'])
     expect(() => JSON.stringify(own)).toThrow(`output.prices[0] of the job ${made.id} was not stored: a promise`)
   })
 
@@ -45,6 +46,19 @@ export function lostPartsSuite({ harness }: SuiteContext): void {
     const result = await job.result()
     expect([result.text === output.text, result.at]).toEqual([true, output.at])
     expect(attempt(() => result.expires)).toBe('RESULT_NOT_KEPT output.expires')
+  })
+
+  it('keeps a part lost if an entity with classes returns it again', async () => {
+    const hf = await harness().connect()
+    const till = defineEntity('till', { initial: () => null, classes: [class Total {}] })
+    const job = await hf.enqueue(prices, 'make')
+    await hf.runUntilEmpty({ handlers: [handle(prices, lostParts)] })
+    const output = await job.result()
+    const ref = hf.entity(till, 'k')
+    const [whole, wrapped] = [await ref.send('whole', null), await ref.send('wrapped', null)]
+    await hf.runUntilEmpty({ handlers: [handleEntity(till, { whole: () => output, wrapped: () => ({ output }) })] })
+    expect(readPrices(await whole.result())).toEqual([5, 2, LOST])
+    expect(readPrices(Object(await wrapped.result()).output)).toEqual([5, 2, 'RESULT_NOT_KEPT output.output.prices[1]'])
   })
 
   it('throws for the reply of an entity with classes, and for the output of fromJob', async () => {
