@@ -4,8 +4,9 @@
  * An entity that may have had states in its own queue therefore only gets a warning.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import type { EntityKind } from '../../backends/protocol/index.ts'
+import { type EntityKind, SERIES_BUCKETS } from '../../backends/protocol/index.ts'
 import { invalidArgument, isHoldfastError } from '../../core/errors.ts'
+import { outcomeIn } from '../../core/series.ts'
 import { warnOnce } from '../../core/warnings.ts'
 import type { AnyEntity } from '../../definitions/entity.ts'
 import type { Engine } from '../../worker/engine.ts'
@@ -22,7 +23,12 @@ async function mayHaveHadStates({ name, idleMs, job: { queue } }: AnyEntity, bac
   const isServed = workers.some(({ definitions = [] }) =>
     definitions.some(({ type, entity }) => type === name && entity?.queue === queue),
   )
-  return isServed || jobs.length > 0 || cursor !== null
+  if (isServed || jobs.length > 0 || cursor !== null) return true
+  // The statistics outlast a short retention of completed jobs.
+  const { buckets } = await backend.ask('store.series', { everyMs: SERIES_BUCKETS[1].everyMs, since: 0 })
+  return buckets.some(({ points }) =>
+    points.some((point) => point.queue === queue && point.type === name && outcomeIn(point.numbers, 'completed') > 0),
+  )
 }
 
 async function checkQueues(entities: readonly AnyEntity[], engine: Engine): Promise<void> {

@@ -2,7 +2,7 @@
 
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine, AnyStateNode, StateValue } from 'xstate'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
-import { matchesEvent } from '../../rules/entities/machine-chart.ts'
+import { declaresEvent } from '../../rules/entities/machine-chart.ts'
 import type { Declaration } from '../../rules/entities/machine-state.ts'
 import { activeNodesOf, isPromiseLogic, spawnedBy } from './internals.ts'
 import { requireSupportedVersion } from './version.ts'
@@ -124,9 +124,13 @@ export const aftersOf = memoize((node: AnyStateNode): readonly Declaration[] =>
   }),
 )
 
-/** True if a state has a transition for the event type, or for a wildcard that matches it. */
+const descriptorsOf = memoize((machine: AnyStateMachine): readonly string[] => [
+  ...new Set([...statesOf(machine).values()].flatMap((node) => [...node.transitions.keys()])),
+])
+
+/** True if a state has a transition for the event type, or for a partial wildcard that matches it. */
 export const hasEvent = (machine: AnyStateMachine, type: string): boolean =>
-  descriptorsOf(machine).some((listed) => matchesEvent(listed, type))
+  descriptorsOf(machine).some((listed) => declaresEvent(listed, type))
 
 /** Like `hasEvent`, but includes the machines that this one can start. */
 export function treeHasEvent(root: AnyStateMachine, type: string): boolean {
@@ -136,14 +140,4 @@ export function treeHasEvent(root: AnyStateMachine, type: string): boolean {
     for (const logic of actorsOf(machine).values()) if (isMachine(logic)) machines.add(logic)
   }
   return false
-}
-
-const descriptorsByMachine = new WeakMap<AnyStateMachine, readonly string[]>()
-
-function descriptorsOf(machine: AnyStateMachine): readonly string[] {
-  const known = descriptorsByMachine.get(machine)
-  if (known !== undefined) return known
-  const descriptors = [...new Set([...statesOf(machine).values()].flatMap((node) => [...node.transitions.keys()]))]
-  descriptorsByMachine.set(machine, descriptors)
-  return descriptors
 }

@@ -5,6 +5,20 @@
  */
 const ordinaryHasInstance = Function.prototype[Symbol.hasInstance]
 
+/** Returns the name of the object's class, followed by those of its base classes. */
+export function classNamesOf(object: object): readonly unknown[] {
+  const prototype: object | null = Object.getPrototypeOf(object)
+  return prototype === null ? [] : [prototype.constructor?.name, ...classNamesOf(prototype)]
+}
+
+/** Two libraries can each have an `APIError`, so the base classes must match too, as far as they are known. */
+function hasLostClass(error: object, lostNames: readonly string[], { name, prototype }: ErrorConstructor): boolean {
+  if (!lostNames.includes(name)) return false
+  if (!Object.prototype.isPrototypeOf.call(Object.getPrototypeOf(error), prototype)) return false
+  const names = [...new Set([name, ...classNamesOf(prototype)])].filter(Boolean)
+  return lostNames.slice(lostNames.indexOf(name)).every((lost, index) => lost === names[index])
+}
+
 export class UnlistedErrors {
   /** The names of the classes that each restored error has lost. */
   readonly #names = new WeakMap<object, readonly string[]>()
@@ -41,7 +55,7 @@ export class UnlistedErrors {
     function hasInstance(this: ErrorConstructor, value: object): boolean {
       if (ordinaryHasInstance.call(this, value)) return true
       // The error gets the prototype too, because the code that follows may call a method of the class.
-      return names.get(value)?.includes(this.name) === true && Reflect.setPrototypeOf(value, this.prototype)
+      return hasLostClass(value, names.get(value) ?? [], this) && Reflect.setPrototypeOf(value, this.prototype)
     }
     this.#isInstalled = Reflect.defineProperty(Error, Symbol.hasInstance, { value: hasInstance, configurable: true })
   }

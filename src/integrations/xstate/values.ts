@@ -10,7 +10,7 @@ import { objectDataOf } from '../../core/values/object-data.ts'
 import { classNameOf } from '../../core/values/plain-data.ts'
 import { isError, isPlainObject } from '../../core/values/type-checks.ts'
 import { hasDroppedParts, markDropped, restoreDropped } from './dropped-parts.ts'
-import { UnlistedErrors } from './unlisted-errors.ts'
+import { classNamesOf, UnlistedErrors } from './unlisted-errors.ts'
 
 /** A subclass of `Error`. */
 export type ErrorClass = abstract new (...args: never) => Error
@@ -181,10 +181,4 @@ export class ValueMarkers {
     }
     return { unlisted: [...unlisted], listed: Error }
   }
-}
-
-/** Returns the name of the object's class, followed by those of its base classes. */
-function classNamesOf(object: object): readonly unknown[] {
-  const prototype: object | null = Object.getPrototypeOf(object)
-  return prototype === null ? [] : [prototype.constructor?.name, ...classNamesOf(prototype)]
 }

@@ -64,6 +64,10 @@ export const isWildcard = (descriptor: string): boolean => descriptor === '*' ||
 export const matchesEvent = (descriptor: string, type: string): boolean =>
   descriptor === type || (isWildcard(descriptor) && `${type}.`.startsWith(descriptor.slice(0, -1)))
 
+/** A catch-all `*` also matches the events of a later deployment, so it does not show that a machine knows the type. */
+export const declaresEvent = (descriptor: string, type: string): boolean =>
+  descriptor !== '*' && matchesEvent(descriptor, type)
+
 /** A transition or an `invoke` that one deployment of a machine has and another lacks. An `after` has an event too. */
 export type MissingPart = { readonly event: string } | { readonly state: string; readonly invoke: string }
 
@@ -71,7 +75,7 @@ export type MissingPart = { readonly event: string } | { readonly state: string;
 export function countPart(chart: MachineChart, part: MissingPart): number {
   const states = chart.flatMap(({ root }) => allStates(root))
   return 'event' in part
-    ? states.flatMap(({ transitions }) => transitions).filter(({ on }) => matchesEvent(on, part.event)).length
+    ? states.flatMap(({ transitions }) => transitions).filter(({ on }) => declaresEvent(on, part.event)).length
     : states.flatMap(({ id, invokes }) => (id === part.state ? invokes : [])).filter((name) => name === part.invoke)
         .length
 }

@@ -211,4 +211,15 @@ describe('an error class that the definition does not list', () => {
     expect((await later.send({ type: 'CHECK' })).value).toBe(value)
     expect(Object.hasOwn(Error, Symbol.hasInstance)).toBe(false)
   })
+
+  test('is not taken for a class of the same name with another base class', async () => {
+    const twinOf = (Base: typeof Timeout) => class APIError extends Base {}
+    const [Other, Thrown] = [twinOf(Timeout), twinOf(PaymentError)]
+    const onError = [
+      { guard: ({ event }: { event: object }) => Object(event).error instanceof Other, target: 'other' },
+      { guard: ({ event }: { event: object }) => Object(event).error instanceof Thrown, target: 'failed' },
+    ]
+    const actor = await start(states({ paying: { invoke: { src: 'charge', onError } }, ...targets }))
+    expect((await actor.reject('charge', new Thrown())).value).toBe('failed')
+  })
 })

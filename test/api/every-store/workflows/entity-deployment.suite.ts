@@ -2,7 +2,7 @@
 import { defineEntity, type EntityOptions, handleEntity, retry } from 'holdfast'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { describe, expect, it } from 'vitest'
-import { createMachine, fromPromise, raise } from 'xstate'
+import { type AnyActorRef, createMachine, fromPromise, raise } from 'xstate'
 import { HOUR } from '../../../support/deduplication.ts'
 import { rejection } from '../../../support/event.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
@@ -15,6 +15,7 @@ const orderWith = (open: object, version = 1) =>
   })
 
 const REFUNDABLE = { on: { REFUND: 'closed' } }
+const CATCH_ALL = { on: { '*': { actions: () => undefined } } }
 /** What a deployment adds to the state `open`. Each addition closes the order within an hour. */
 const ADDITIONS = {
   event: REFUNDABLE,
@@ -47,10 +48,45 @@ export function entityDeploymentSuite({ harness }: SuiteContext): void {
     })
   })
 
-  it('ignores an event that the machine of its sender lacks too', async () => {
+  it('does not give a new event to the catch-all transition of an old worker', async () => {
+    const hf = await harness().connect()
+    const [old, next] = [orderWith(CATCH_ALL), orderWith({ on: { ...CATCH_ALL.on, ...REFUNDABLE.on } })]
+    const actor = durableActor(hf, next, 'A-17')
+    await actor.start()
+    const refund = await actor.send({ type: 'REFUND' })
+    await hf.runUntilEmpty({ handlers: [handleMachine(old)] })
+    await harness().advance(HOUR)
+    await hf.runUntilEmpty({ handlers: [handleMachine(next)] })
+    expect(await refund.result()).toMatchObject({ value: 'closed' })
+  })
+
+  it('leaves a new event of a running promise to a worker that has it', async () => {
+    const { logger, withCode } = captureWarnings()
+    const hf = await harness().connect({ logger })
+    const src = fromPromise<null, AnyActorRef>(async ({ input }) => {
+      input.send({ type: 'REFUND' })
+      return null
+    })
+    const invoke = { id: 'check', src, input: ({ self }: { self: AnyActorRef }) => self }
+    const [old, next] = [orderWith({ invoke }), orderWith({ invoke, ...REFUNDABLE })]
+    const actor = durableActor(hf, next, 'A-17')
+    await actor.start()
+    // The first job starts the instance, and the second one runs the promise.
+    await hf.runUntilEmpty({ handlers: [handleMachine(next)], maxJobs: 2 })
+    await hf.runUntilEmpty({ handlers: [handleMachine(old)] })
+    expect(withCode('ENTITY_MISMATCH')).toMatchObject([{ msg: expect.stringContaining("a transition for 'REFUND'") }])
+    await harness().advance(HOUR)
+    await hf.runUntilEmpty({ handlers: [handleMachine(next)] })
+    expect((await actor.getSnapshot())?.value).toBe('closed')
+  })
+
+  it.each([
+    ['lacks too', {}],
+    ['only has a catch-all transition for', CATCH_ALL],
+  ])('ignores an event that the machine of its sender %s', async (_case, sendersOpen) => {
     const hf = await harness().connect()
     const order = orderWith({})
-    const actor = durableActor(hf, order, 'A-17')
+    const actor = durableActor(hf, orderWith(sendersOpen), 'A-17')
     await actor.start()
     const stray = await actor.send({ type: 'NOBODY_KNOWS' })
     await hf.runUntilEmpty({ handlers: [handleMachine(order)] })
@@ -93,6 +129,16 @@ export function entityDeploymentSuite({ harness }: SuiteContext): void {
       await run('close', bank)
       await run('add', accountIn('games', { idle: '1d' }))
       expect(withCode('ENTITY_QUEUE_CHANGED')).toMatchObject([{ queue: 'bank' }, { queue: 'games' }])
+    })
+
+    it('starts if it was emptied and its messages were removed', async () => {
+      const { hf, accountIn, run, withCode } = await deploy()
+      const [shop, bank] = [accountIn('shop'), accountIn('bank')]
+      await run('add', shop, bank)
+      await run('close', bank)
+      for (const { id } of (await hf.list({ queue: 'bank' })).jobs) await hf.remove(id)
+      await run('add', bank)
+      expect(withCode('ENTITY_QUEUE_CHANGED')).toMatchObject([{ queue: 'bank' }])
     })
   })
 }
