@@ -132,7 +132,9 @@ function replaceGuards(value: unknown): unknown {
   })
 }
 
-export const isLostPartError = (error: unknown): boolean => isHoldfastError(error) && error.code === 'RESULT_NOT_KEPT'
+/** A getter can throw a proxy, whose traps must not run. */
+export const isLostPartError = (error: unknown): boolean =>
+  !types.isProxy(error) && isHoldfastError(error) && error.code === 'RESULT_NOT_KEPT'
 
 /** Stores a value that may contain an output. That does not read the lost parts, which stay lost for the next reader. */
 export function storeWithLostParts<Stored>(value: unknown, store: (value: unknown) => Stored): Stored {
