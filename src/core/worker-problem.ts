@@ -7,6 +7,7 @@ export interface WorkerProblem {
   readonly kind:
     | 'load_failed'
     | 'load_slow'
+    | 'type_skipped'
     | 'blob_error'
     | 'missing_key'
     | 'store_full'

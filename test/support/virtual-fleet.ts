@@ -74,7 +74,7 @@ export function virtualFleet(kind: 'Redis' | 'PostgreSQL', seed: number) {
   const random = new SeededRandom(seed)
   const store = new MemoryBackend('', { clock: server, random, namespace: 'n', warn: () => {}, openDeadlineMs: 1_000 })
   /** `calls` are the protocol messages, and the notifications of PostgreSQL. */
-  const counts = { calls: 0, claims: 0 }
+  const counts = { calls: 0, claims: 0, heartbeats: 0, memberRecords: 0 }
   const openWake = kind === 'Redis' ? redisLists(server) : postgresChannel(server, counts)
   const logger = pino({ level: 'silent' })
 
@@ -107,6 +107,8 @@ export function virtualFleet(kind: 'Redis' | 'PostgreSQL', seed: number) {
       if (sendsHints) for (const queue of queuesToWake(type, request, reply)) wake.ready(queue ?? 'default')
       counts.calls += 1
       counts.claims += request.claims?.length ?? 0
+      if (type === 'worker.heartbeat') counts.heartbeats += 1
+      counts.memberRecords += reply.membership?.changes.length ?? 0
       for (const queue of backlogs) onJobsLeft(queue)
       if (result?.more === false) for (const queue of claim.queues) wake.drained?.(queue)
       return reply

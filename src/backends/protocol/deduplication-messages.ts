@@ -44,6 +44,8 @@ export interface JobEdit extends Partial<Pick<JobDefinition, 'payload' | 'priori
   readonly runAt?: number
   /** Null removes the label. It shares a stored field with `metadata`, so stores apply both with `editedMetadata`. */
   readonly label?: string | null
+  /** Whether a schema has accepted the new payload. It comes only with `label`, and shares the same field. */
+  readonly isValidated?: boolean
 }
 
 /**

@@ -10,7 +10,7 @@ import { invalidArgument } from '../../core/errors.ts'
 import { withHookTrigger } from '../../core/hooks.ts'
 import type { JobDefinition } from '../../core/job.ts'
 import { parseQueueName } from '../../core/options/config.ts'
-import { originOf, replayMetadata, withLabel, withOrigin } from '../../core/origin.ts'
+import { originOf, replayMetadata, withLabel, withOrigin, withValidation } from '../../core/origin.ts'
 import type { Warn } from '../../core/telemetry.ts'
 import { parseRunAt } from '../../core/time/instant.ts'
 import type { ReplayOptions } from '../../definitions/job-requests.ts'
@@ -73,7 +73,7 @@ export function replayed(
     idempotencyKey: null,
     concurrencyKey: source.concurrencyKey,
     // The label describes the old input, and only the job definition could compute another.
-    metadata: 'input' in options ? withLabel(metadata, null) : metadata,
+    metadata: 'input' in options ? withValidation(withLabel(metadata, null), false) : metadata,
     traceId: source.traceId,
     keepResultMs: source.keepResultMs,
     replayOf: source.id,

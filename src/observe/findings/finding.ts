@@ -30,7 +30,7 @@ export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   crowded_out: 'Add workers, or give the queue its own worker.',
   worker_silent:
     "Check the worker's process and host. The lease expires automatically. If the process is running, its event loop may be blocked.",
-  worker_failing: "Check the worker's log, host and configuration. Stop the worker, so that its peers take the jobs.",
+  worker_failing: "Check the worker's log, host, configuration and release. Repair or stop the worker.",
   release_failing: 'Check the errors of the job type. Roll the release back, or stop its workers.',
   worker_problem:
     "Check the worker's log and its problems (holdfast workers). Restart the worker if the problem remains.",

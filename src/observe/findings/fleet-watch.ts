@@ -15,7 +15,7 @@ import { problemFindings } from './worker-problems.ts'
 
 const WORKERS_MAX = 10
 /** For the client's own workers, `health()` has newer facts about the other kinds. */
-const ONLY_IN_HEARTBEATS: readonly WorkerProblem['kind'][] = ['load_slow', 'missing_key']
+const ONLY_IN_HEARTBEATS: readonly WorkerProblem['kind'][] = ['load_slow', 'missing_key', 'type_skipped']
 
 export class FleetWatch {
   readonly #membership: Membership

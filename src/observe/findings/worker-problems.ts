@@ -7,11 +7,12 @@ import { ADVICE, type Finding } from './finding.ts'
 import { describeBlobError } from './rules.ts'
 
 const NAMES_SHOWN = 3
-const DELAYS_ONLY: readonly WorkerProblem['kind'][] = ['load_slow', 'loop_blocked']
+const DELAYS_ONLY: readonly WorkerProblem['kind'][] = ['load_slow', 'loop_blocked', 'type_skipped']
 
 const PROBLEM_ADVICE: ReadonlyMap<WorkerProblem['kind'], string> = new Map([
   ['load_failed', 'Fix the handler module or the files that it loads. The worker retries, and no job uses an attempt.'],
   ['load_slow', 'Check what the import or the setup of the module waits for. Restart the worker if it hangs.'],
+  ['type_skipped', ADVICE.worker_failing],
   ['missing_key', 'Give every worker the codec and all its keys.'],
   ['store_full', ADVICE.store_full],
   ['loop_blocked', 'Find the synchronous code with node --cpu-prof, and move it into a thread with inThread().'],
@@ -34,7 +35,10 @@ export function problemFindings(workers: readonly ListedWorker[]): readonly Find
     if (problem === undefined || problem.kind === 'blob_error') return []
     const level = levelOfProblem(problem)
     const [text, advice] = [describeProblem(problem), adviceForProblem(problem)]
-    return [{ kind: 'worker_problem', level, subject: subjectOf(group), text, advice }]
+    const found = { level, subject: subjectOf(group), text, advice }
+    // Such a worker soon has too few attempts for the comparison with its peers, and a rejected input is no attempt.
+    if (problem.kind === 'type_skipped') return [{ kind: 'worker_failing', ...found, type: problem.type ?? '' }]
+    return [{ kind: 'worker_problem', ...found }]
   })
   return [...blobFindings(live), ...findings]
 }
