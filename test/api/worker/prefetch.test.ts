@@ -1,7 +1,7 @@
 /**
  * Tests prefetching: a worker claims extra jobs while handlers are fast, and releases them when handlers become slow.
  */
-import { defineJob, type Holdfast, handle, type Worker } from 'holdfast'
+import { defineJob, type Holdfast, handle, retry, type Worker } from 'holdfast'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { MAX_WAIT_MS } from '#dist/src/actors/dispatch/prefetch.js'
 import { type Gate, gate } from '../../support/event.ts'
@@ -79,6 +79,20 @@ describe('a worker whose handlers become slow', () => {
     expect((await counts()).running).toBe(3)
     await pass(MAX_WAIT_MS)
     expect((await counts()).running).toBe(1)
+  })
+
+  it.each([
+    { jobs: 'one job per slot for inline jobs of 20 ms', ms: 20, leased: 8 },
+    { jobs: 'nothing for jobs of 30 ms', ms: 30, leased: 4 },
+    { jobs: 'no last attempt of 20 ms', ms: 20, leased: 4, options: { retry: retry.none() } },
+    { jobs: "nothing beyond a handler's concurrency", ms: 20, leased: 2, limits: { concurrency: 2 } },
+  ])('prefetches $jobs', async ({ ms, leased, options = {}, limits = {} }) => {
+    await settled(hf.enqueueMany(Array(100).fill({ job: task, input: 'wait', options })))
+    const timers = world.process('handler')
+    const handler = handle(task, () => new Promise<void>((resolve) => timers.set(resolve, ms)), limits)
+    await settled(hf.worker({ handlers: [handler], concurrency: 4 }))
+    await pass(5.5 * ms)
+    expect((await counts()).running).toBe(leased)
   })
 
   it('does not reclaim released jobs while the slow job runs, however long the backlog is', async () => {

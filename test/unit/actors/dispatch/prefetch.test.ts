@@ -42,9 +42,9 @@ describe('the prefetch buffer', () => {
     return prefetch
   }
 
-  it('is empty for compute jobs if it could get their last attempts', () => {
+  it('is empty for jobs of 10 ms if it could get their last attempts', () => {
     const prefetch = new Prefetch(200, 'lastAttempts')
-    prefetch.recordDuration(10, true)
+    prefetch.recordDuration(10)
     expect(prefetch.targetSize(2)).toBe(0)
   })
 
@@ -61,23 +61,20 @@ describe('the prefetch buffer', () => {
   })
 
   it.each([
-    { durationMs: 10, isInPool: true, size: 4 },
-    { durationMs: 25, isInPool: true, size: 4 },
-    { durationMs: 26, isInPool: true, size: 0 },
-    { durationMs: 10, isInPool: false, size: 0 },
-  ])(
-    'holds $size jobs for four slots after $durationMs ms (in the pool: $isInPool)',
-    ({ durationMs, isInPool, size }) => {
-      const prefetch = new Prefetch(200)
-      prefetch.recordDuration(durationMs, isInPool)
-      expect(prefetch.targetSize(4)).toBe(size)
-      prefetch.markSlow()
-      expect(prefetch.targetSize(4)).toBe(0)
-    },
-  )
+    { durationMs: 10, size: 4 },
+    { durationMs: 25, size: 4 },
+    { durationMs: 26, size: 0 },
+  ])('holds $size jobs for four slots after $durationMs ms', ({ durationMs, size }) => {
+    const prefetch = new Prefetch(200)
+    prefetch.recordDuration(durationMs)
+    expect(prefetch.targetSize(4)).toBe(size)
+    prefetch.markSlow()
+    expect(prefetch.targetSize(4)).toBe(0)
+  })
 
   it('shrinks soon after handlers become slow', () => {
-    expect(prefetchAfter([0.1, 0.1, 0.1, 60]).targetSize(10)).toBe(0)
+    expect(prefetchAfter([0.1, 0.1, 0.1, 60]).targetSize(10)).toBe(10)
+    expect(prefetchAfter([0.1, 0.1, 0.1, 300]).targetSize(10)).toBe(0)
   })
 
   it('delays the next call until the timer fires or the buffer is half empty', () => {
