@@ -22,6 +22,12 @@ async function holdfast({ scenario, url, concurrency, retain }) {
     start: (handler) =>
       hf.worker({ concurrency, handlers: [handle(job, (input, ctx) => handler(input, reporter(ctx)))] }),
     archive: () => hf.maintain(),
+    async archiveAll() {
+      // `holdfast archive on` would add the cost of loading the command line.
+      const { clientInternals } = await import('../../dist/src/client/client-internals.js')
+      await clientInternals(hf).engine.backend.backend.archive.turnOn()
+      await hf.maintain()
+    },
     pause: () => hf.pause('default'),
     resume: () => hf.resume('default'),
     async unfinished() {

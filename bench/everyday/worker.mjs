@@ -107,6 +107,7 @@ const commands = {
     return { elapsed: performance.now() - startedAt }
   },
   archive: () => queue.archive?.(),
+  archiveAll: () => queue.archiveAll?.(),
   usage() {
     const cpu = clientCpuMicroseconds() - cpuAtStart
     const latency = latencies.length > 0 && { p50: quantile(latencies, 0.5), p99: quantile(latencies, 0.99) }

@@ -7,8 +7,8 @@ const LEAD_SECONDS = 1
 /** Workers take longer to adapt to due times that they compete for. */
 const TIMED_LEAD_SECONDS = 3
 const DELAY_MS = 1_000
-/** Exceeds the 8 MB of finished jobs at which a Redis queue starts its archive. */
-const HISTORY_JOBS = 3_500
+/** Exceeds the 32 MB of a Redis queue that stay out of the archive. */
+const HISTORY_JOBS = 12_000
 const UNREACHED_RATE = 1_000_000
 const BUSY_JOBS_PER_SECOND = 300
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2

@@ -15,7 +15,10 @@ const ACK_WAIT_MS = 300
 const MAX_ACK_WAITS = 100
 const ACK_POLL_MS = 50
 const MEASURED_BACKLOGS = 3
-const MIN_WARM_UP_BACKLOGS = 2
+/** V8 is still compiling before 10,000 jobs. These also exceed the 32 MB that stay out of the Redis archive. */
+const WARM_UP_JOBS = 12_000
+/** Keeps a run with tiny backlogs short. */
+const MAX_WARM_UP_BACKLOGS = 4
 
 const lower = (name) => ({ name, higherIsBetter: false })
 
@@ -55,8 +58,8 @@ async function measureWorker(worker, { server, store, mode, jobs }, producer) {
   // The last acknowledgements are part of the cost. Counting the jobs is not, so it comes after reading the CPU time.
   for (let waits = 1; ; waits += 1) {
     await sleep(ACK_WAIT_MS)
-    // A worker archives once a minute, and a backlog drains sooner than that.
-    if (store === 'redis' && (mode === 'backlog' || mode === 'life')) await worker.call('archive')
+    // Maintenance would leave such a short history in place, but a long-running queue archives every job.
+    if (store === 'redis' && (mode === 'backlog' || mode === 'life')) await worker.call('archiveAll')
     const { cpu, ...usage } = await worker.call('usage')
     const divisor = mode === 'idle' ? (elapsed + waits * ACK_WAIT_MS) / 1_000 : jobs
     const cost = { nodeCpu: cpu / divisor, ...(await serverCosts?.(divisor)) }
@@ -142,20 +145,27 @@ async function drainAndMaintain(options, worker, queue) {
 /** One worker drains several backlogs. With `retain`, the warm-up fills the history, so each job replaces one. */
 async function drainRepeatedly(options) {
   const { side, jobs, retain } = options
-  const backlogs = Math.max(MIN_WARM_UP_BACKLOGS, Math.ceil((retain ?? 0) / jobs)) + MEASURED_BACKLOGS
+  const warmUps = Math.max(
+    Math.min(MAX_WARM_UP_BACKLOGS, Math.ceil(WARM_UP_JOBS / jobs)),
+    Math.ceil((retain ?? 0) / jobs),
+  )
   const queue = await SIDES[side].open(options)
   const worker = startProcess(WORKER, options)
   try {
     await worker.call('prepare')
     const emptyBytes = await storeBytes(options)
+    for (let count = 0; count < warmUps; count += 1) await drainAndMaintain(options, worker, queue)
+    const warmBytes = await storeBytes(options)
     const all = []
-    while (all.length < backlogs) all.push(await drainAndMaintain(options, worker, queue))
+    while (all.length < MEASURED_BACKLOGS) all.push(await drainAndMaintain(options, worker, queue))
     const { enqueued, handled, completed } = await worker.call('counts')
     prove('everyday, in the handler', handled, enqueued)
     prove('everyday, in the store', completed, retain ?? enqueued)
-    const mean = (key) => all.slice(-MEASURED_BACKLOGS).reduce((sum, cost) => sum + cost[key], 0) / MEASURED_BACKLOGS
+    const mean = (key) => all.reduce((sum, cost) => sum + cost[key], 0) / MEASURED_BACKLOGS
     const [nodeCpu, serverCpu] = [mean('nodeCpu'), mean('serverCpu')]
-    const finishedBytes = ((await storeBytes(options)) - emptyBytes) / completed
+    const bytes = await storeBytes(options)
+    // In a long history, the newest jobs are a negligible part, so only the growth counts.
+    const finishedBytes = retain ? (bytes - emptyBytes) / completed : (bytes - warmBytes) / (MEASURED_BACKLOGS * jobs)
     return { value: (nodeCpu + serverCpu) / 1_000, extra: { nodeCpu, serverCpu, finishedBytes } }
   } finally {
     await Promise.all([worker.stop(), queue.close()])

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { eventApp } from '../../released/event-app.mjs'
 import { importFrom } from '../../released/import-from.mjs'
 import { temporaryFolder } from '../../support/cli.ts'
-import { everyValue, miscounts, readEverything } from '../../support/redis/archive/support.ts'
+import { archiveRecentJobs, everyValue, miscounts, readEverything } from '../../support/redis/archive/support.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
 import { silent } from '../../support/silent.ts'
 import { CHAOS_STORES } from '../chaos/stores.ts'
@@ -104,6 +104,7 @@ export function describeMixedBuilds(version: string): void {
     const enqueue = () => hf.enqueue('echo', input)
     const [removed, kept] = [await enqueue(), await enqueue(), await enqueue(), await enqueue()]
     await hf.runUntilEmpty({ handlers: [build.handle(build.defineJob('echo'), (bytes) => bytes)] })
+    archiveRecentJobs(hf)
     await hf.maintain()
     async function expectValues(): Promise<void> {
       const job = await previous.get(kept.id)
@@ -135,6 +136,7 @@ export function describeMixedBuilds(version: string): void {
           const { lane: _, ...fields } = Object(job)
           saved.set(id, [fields, ...details])
         }
+        if (dist === CURRENT_DIST) archiveRecentJobs(hf)
         await hf.maintain()
         clients.push(hf)
       }

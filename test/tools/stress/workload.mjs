@@ -23,8 +23,8 @@ export const keyOf = (number) => `key-${(Math.floor(number / ROUND) % 4) * 4 + (
 /** The rates grow with the case, so that they do not decide its duration. */
 export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 5, perSecond: Math.max(20, jobs / 5_000) })
 
-/** Redis archives only a queue with 8 MB of values, and no empty job. A case that awaits the archive has 20 MB of results. */
-export const resultOf = (number, jobs) => String(number).padEnd(20_000_000 / jobs, '.')
+/** Redis archives only beyond 32 MB of values, and no empty job. A case that awaits the archive has 50 MB of results. */
+export const resultOf = (number, jobs) => String(number).padEnd(50_000_000 / jobs, '.')
 
 export const CONNECT_OPTIONS = {
   topics: { topic: { partitions: 8 } },

@@ -328,7 +328,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
   const calls: Record<ScriptName, readonly Argument[]> = {
     archive_close: [1],
     archive_drop: ['b1', 1, 'mcold', 'mnone'],
-    archive_probe: [0],
+    archive_probe: [0, 1, 1],
     archive_read: [0, 1000, 0, 'hot', 'cold', 'none'],
     archive_restore: ['b1', 'cold', digestOf('part'), 'i', 'j1', 'o', 'j2'],
     archive_setting: ['1', '1.1'],

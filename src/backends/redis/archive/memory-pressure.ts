@@ -193,10 +193,8 @@ export class MemoryPressure {
 async function historyBytes(context: QueueContext): Promise<number> {
   const count = await countCompleted(context)
   if (count === 0) return 0
-  // Once a queue has an archive, nearly all of its values are there, unless large jobs stay in place.
-  const { archiveBytes, estimatedBytes } = await measureHistory(context)
-  const valueBytes = context.session.archivesLargeJobs
-    ? archiveBytes || estimatedBytes
-    : Math.max(archiveBytes, estimatedBytes)
+  const { archiveBytes, estimatedBytes, unarchivedBytes } = await measureHistory(context)
+  // Large jobs that stay in place can be anywhere in the history, not only among its recent jobs.
+  const valueBytes = Math.max(archiveBytes + unarchivedBytes, context.session.archivesLargeJobs ? 0 : estimatedBytes)
   return count * RECORD_BYTES + valueBytes
 }

@@ -6,12 +6,18 @@ import type { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { listOf, textOf } from '#dist/src/backends/redis/reply.js'
 import { groupByQueue } from '#dist/src/backends/redis/session.js'
 import type { RedisStore } from '#dist/src/backends/redis/store.js'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import type { RedisServer } from '../../servers/redis-server.ts'
 import { Dumper } from '../dump.ts'
 import { recount } from '../recount/recount.ts'
 
 export const storeOf = (backend: RedisBackend): RedisStore =>
   (backend as unknown as { parts: { store: RedisStore } }).parts.store
+
+/** Makes the client archive its recent jobs too, so that a test needs no history of 32 MB. */
+export function archiveRecentJobs(hf: holdfast.Holdfast): void {
+  ;(clientInternals(hf).engine.backend.backend as RedisBackend).archive.recentBytes = 0
+}
 
 export async function archiveIds(backend: RedisBackend, ids: readonly string[]): Promise<void> {
   const { session } = storeOf(backend)

@@ -10,6 +10,7 @@ import { FailedOrders } from '../../../../support/order-recovery.ts'
 import {
   archiveAll,
   archiveKeys,
+  archiveRecentJobs,
   everyValue,
   miscounts,
   readEverything,
@@ -51,6 +52,7 @@ async function open(options: holdfast.ConnectOptions = {}) {
   const { logger, withCode } = captureWarnings()
   const [hf, backend] = [await connect(url, { logger, ...options }), await openBackend(url, 'default')]
   onTestFinished(() => hf.close().then(() => backend.close()))
+  archiveRecentJobs(hf)
   const work = () => hf.runUntilEmpty({ handlers, concurrency: 100 })
   async function finish(job: string, input: unknown, enqueueOptions: holdfast.EnqueueOptions = {}): Promise<string> {
     const { id } = await hf.enqueue(job, input, enqueueOptions)

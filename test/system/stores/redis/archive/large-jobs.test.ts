@@ -114,6 +114,7 @@ test('archiveLargeJobs=false walks past large jobs without reading them, and a f
   const large = [...(await finish([randomBytes(LARGE)])), ...(await finish([1], 'render'))]
   await finish(texts(1_010))
   aroundRead(() => Promise.reject(new Error('read a large input')))
+  backend.archive.recentBytes = 0
   await backend.archive.maintain(() => Promise.resolve(true))
   expect(await Promise.all([oldest, ...large].map(isArchived))).toEqual([true, false, false])
 

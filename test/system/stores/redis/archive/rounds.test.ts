@@ -5,7 +5,7 @@ import { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { systemRandom } from '#dist/src/core/random.js'
 import { ServerClock } from '../../../../support/clock/server-clock.ts'
-import { archiveIds, miscounts } from '../../../../support/redis/archive/support.ts'
+import { archiveIds, archiveRecentJobs, miscounts } from '../../../../support/redis/archive/support.ts'
 import { RedisServer } from '../../../../support/servers/redis-server.ts'
 import { silent } from '../../../../support/silent.ts'
 import { storeOptions } from '../../../../support/store-options.ts'
@@ -41,6 +41,7 @@ const keyOf = (queue: string, role: string) => `hf:{default:${queue}}:${role}`
 async function inNewProcess<T>(work: (backend: RedisBackend) => Promise<T>): Promise<T> {
   const random = Object.assign(Object.create(systemRandom), { next: () => 0 })
   const backend = await RedisBackend.open({ ...storeOptions('default', { random }), location: parseRedisUrl(url()) })
+  backend.archive.recentBytes = 0
   return work(backend).finally(() => backend.close())
 }
 
@@ -68,6 +69,7 @@ async function isArchived(id: string): Promise<boolean> {
 async function open() {
   const hf = await connect(url(), { logger: silent })
   onTestFinished(() => hf.close())
+  archiveRecentJobs(hf)
   const work = (queue: string) => hf.runUntilEmpty({ handlers, queues: [queue], concurrency: 200 })
   async function finish(queue: string, length: number, job = 'plain'): Promise<readonly string[]> {
     const jobs = await hf.enqueueMany(Array.from({ length }, () => ({ job, input: INPUT, options: { queue } })))
