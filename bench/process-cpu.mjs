@@ -49,6 +49,18 @@ export function clientCpuMicroseconds() {
   const threads = existsSync('/proc/self/task') ? readdirSync('/proc/self/task') : []
   const children = threads.flatMap((thread) => read(`/proc/self/task/${thread}/children`)?.match(/\d+/g) ?? [])
   const stores = children.filter((pid) => read(`/proc/${pid}/cmdline`)?.includes('sqlite-process'))
-  const ticksOf = ([, , , , , , , , , , ownUser, ownSystem]) => ownUser + ownSystem
-  return stores.reduce((sum, pid) => sum + ticksOf(stat(pid)) * TICK_MICROSECONDS, user + system)
+  return stores.reduce((sum, pid) => sum + ofAllThreads(pid), user + system)
+}
+
+const ofAllThreads = (pid) =>
+  readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => {
+    const task = `${pid}/task/${thread}`
+    const figures = stat(task)
+    return figures === null ? sum : sum + own(task, figures)
+  }, 0)
+
+/** The CPU time of the children of this process that have exited. */
+export function endedChildrenMicroseconds() {
+  const [, , , , , , , , , , , , user, system] = stat('self')
+  return (user + system) * TICK_MICROSECONDS
 }

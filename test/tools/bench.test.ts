@@ -134,6 +134,14 @@ test('compute jobs run with a blob store', () => {
   expect(JSON.parse(stdout)).toMatchObject({ blobs: true, ours: { median: expect.any(Number) } })
 })
 
+test('the table of feature costs has a row for each interface', () => {
+  const args = [join(root, 'bench/features/run.mjs'), ...'--store sqlite --sizes 5 --rows Cancel --cold'.split(' ')]
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
+  expect(status, stderr).toBe(0)
+  for (const through of ['library', 'CLI', 'HTTP'])
+    expect(stdout).toMatch(new RegExp(`Cancel . ${through} . \\d+\\.\\d `))
+})
+
 test('--url rejects a Redis server with keys in any database, and restores the settings of an empty one', async () => {
   const redis = await RedisServer.start()
   const other = new Redis(redis.url, { db: 3 })
