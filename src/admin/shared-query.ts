@@ -5,14 +5,16 @@
  * its timestamp.
  */
 
-import { BUDGET_FACTOR } from '../actors/kernel/read-budget.ts'
+import { BUDGET_FACTOR, type ReadBudget } from '../actors/kernel/read-budget.ts'
 import type { DataSource } from './data-source.ts'
-import { type PageBudget, pageBudgetOf } from './page-budget.ts'
 
 /** If a refresh takes longer than this, callers get the previous value. */
 const REFRESH_WAIT_MS = 300
 /** A value is too old to rely on if its refresh has been due for this long. */
 const OVERDUE_MS = 10_000
+
+/** The typical number of requests that a query sends one after another. */
+const ROUND_TRIPS = 3
 
 export interface Cached<T> {
   readonly value: T
@@ -23,13 +25,13 @@ export interface Cached<T> {
 type Load<T> = (previous: T | null) => Promise<T>
 type Interval<T> = number | ((value: T) => number)
 
-/** Creates a query that shares the budget of the client's pages. */
+/** Creates a query that charges the client's read budget. */
 export const pageQuery = <T>(source: DataSource, load: Load<T>, everyMs: Interval<T>): SharedQuery<T> =>
-  new SharedQuery(load, everyMs, () => source.now(), pageBudgetOf(source))
+  new SharedQuery(load, everyMs, () => source.now(), source.readBudget)
 
 export class SharedQuery<T> {
   readonly #load: Load<T>
-  readonly #budget: PageBudget | undefined
+  readonly #budget: ReadBudget | undefined
   readonly #everyMs: (value: T) => number
   readonly #now: () => number
   #cached: Cached<T> | null = null
@@ -41,8 +43,8 @@ export class SharedQuery<T> {
   /** True from an invalidation until a later refresh has succeeded. */
   isOutdated = false
 
-  constructor(load: Load<T>, everyMs: Interval<T>, now: () => number, budget?: PageBudget) {
-    this.#load = budget === undefined ? load : (previous) => budget.spend(() => load(previous))
+  constructor(load: Load<T>, everyMs: Interval<T>, now: () => number, budget?: ReadBudget) {
+    this.#load = budget === undefined ? load : (previous) => budget.spend(() => load(previous), ROUND_TRIPS)
     this.#budget = budget
     this.#everyMs = typeof everyMs === 'number' ? () => everyMs : everyMs
     this.#now = now

@@ -1,8 +1,8 @@
 /** The `--input` and `--preview` flags of `jobs` and `dlq`. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { newSearchBudget, pageLimitOf, readInputs } from '../../client/jobs/input-admin.ts'
+import { newPacedReader, pageLimitOf, readInputs } from '../../client/jobs/input-admin.ts'
 import type { Holdfast, JobId, JobPage, JobRecord, ListOptions } from '../../index.ts'
-import { type InputMatches, scanInputs } from '../../observe/inputs/input-scan.ts'
+import { type InputMatches, LIST_ROUND_TRIPS, scanInputs } from '../../observe/inputs/input-scan.ts'
 import { type InputFinder, type InputText, previewOf } from '../../observe/inputs/input-text.ts'
 import { sumUnsearched, UNSEARCHED_REASONS, type Unsearched } from '../../observe/inputs/unsearched.ts'
 import type { CommandContext } from '../command.ts'
@@ -47,18 +47,18 @@ export async function searchInputs(
   const limit = pageLimitOf(options)
   const previews = new Map<JobId, string>()
   let found: InputMatches = { jobs: [], cursor: options.cursor ?? null, looked: 0, unsearched: [] }
-  const budget = newSearchBudget(store)
+  const reader = newPacedReader(store)
   const takeStep = (): Promise<InputMatches> =>
     scanInputs({
       find,
       limit: limit - found.jobs.length,
-      list: (page) => budget.list(() => list(store, { ...options, ...page, cursor: found.cursor })),
-      read: (ids) => readInputs(store, ids, budget),
+      list: (page) => reader.spend(() => list(store, { ...options, ...page, cursor: found.cursor }), LIST_ROUND_TRIPS),
+      read: (ids) => readInputs(store, ids, reader),
       onMatch: (id, input) => previews.set(id, preview(input, find)),
     })
   const scan = async (stop: AbortSignal): Promise<void> => {
     do {
-      const step = await budget.inTurn(takeStep, () => stop.aborted)
+      const step = await reader.inTurn(takeStep, () => stop.aborted)
       if (step === null) return
       found = {
         jobs: [...found.jobs, ...addPreviews(step.jobs, previews)],

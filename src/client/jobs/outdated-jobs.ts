@@ -4,7 +4,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { ReadBudget } from '../../actors/kernel/read-budget.ts'
+import { PacedReader } from '../../actors/kernel/paced-reader.ts'
 import type { FinishedPage, Heartbeat } from '../../backends/protocol/index.ts'
 import { TERMINAL_STATES, type TerminalState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
@@ -34,8 +34,8 @@ export async function findOutdatedJobs(store: Holdfast): Promise<readonly Outdat
   const { workers } = await seenWorkers(backend)
   const live = workers.filter(({ heartbeatAgoMs }) => heartbeatAgoMs <= DEFAULTS.workerLiveMs)
   const endsAt = clock.monotonic() + TIME_LIMIT_MS
-  const budget = new ReadBudget(backend)
-  const hasTime = (): boolean => clock.monotonic() + budget.waitMs < endsAt
+  const reader = new PacedReader(backend)
+  const hasTime = (): boolean => clock.monotonic() + reader.waitMs < endsAt
   const found: OutdatedJobs[] = []
   for (const { queue, counts } of (await backend.ask('queue.stats', { queues: null, atMost: 1 })).queues) {
     const own = live.filter(({ queues }) => queues.includes(queue))
@@ -43,7 +43,7 @@ export async function findOutdatedJobs(store: Holdfast): Promise<readonly Outdat
       const ageMs = Math.max(...own.map((worker) => longestAge(worker, queue, state)))
       if (!Number.isFinite(ageMs)) continue
       const limit = { queue, state, ageMs }
-      found.push({ ...limit, ...(await countOutdated(backend, limit, budget, hasTime)) })
+      found.push({ ...limit, ...(await countOutdated(backend, limit, reader, hasTime)) })
     }
   }
   return found.filter(({ outdated }) => outdated > 0)
@@ -62,7 +62,7 @@ function longestAge({ retentionMs, definitions = [] }: Heartbeat, queue: string,
 async function countOutdated(
   backend: BackendActor,
   { queue, state, ageMs }: AgeLimit,
-  budget: ReadBudget,
+  reader: PacedReader,
   hasTime: () => boolean,
 ) {
   let outdated = 0
@@ -70,7 +70,7 @@ async function countOutdated(
   let after: number | null = null
   do {
     const read = (): Promise<FinishedPage> => backend.ask('queue.finished', { queue, state, after })
-    const page: FinishedPage = await (after === null ? budget.spend(read) : budget.pace(read))
+    const page: FinishedPage = await (after === null ? reader.spend(read) : reader.pace(read))
     const cutoff = page.nowMs - ageMs
     const old = page.jobs.filter(({ finishedAt }) => finishedAt <= cutoff)
     // A job that expires soon may only have the minimum retention of scheduled jobs.

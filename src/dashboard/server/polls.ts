@@ -1,9 +1,9 @@
 /**
- * Keeps the polling of open pages within their budget. A page marks each request that repeats an earlier one, and
+ * Keeps the polling of open pages within the client's read budget. A page marks each request that repeats an earlier one, and
  * the response tells it how long to pause. A request that a user or a script makes is never delayed.
  */
+
 import type { Route, Routes } from '../../admin/context.ts'
-import { pageBudgetOf } from '../../admin/page-budget.ts'
 
 /** These routes read only shared queries, which charge the budget themselves. All other routes are charged here. */
 const CACHED_ROUTES = new Set([
@@ -25,7 +25,7 @@ const paced =
   async (ctx) => {
     const { source, headers } = ctx
     if (!headers?.has('x-holdfast-poll')) return route(ctx)
-    const [budget, startedAt] = [pageBudgetOf(source), source.now()]
+    const [budget, startedAt] = [source.readBudget, source.now()]
     const reply = await budget.spend(() => route(ctx), ROUND_TRIPS)
     const pauseMs = budget.pauseAfter(source.now() - startedAt)
     return pauseMs === 0 || reply instanceof Response ? reply : { ...reply, pauseMs }

@@ -1,6 +1,6 @@
 /** Decides how much of a backlog one check reads. An ordinary backlog is read whole, and a huge one in steps. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { ReadBudget } from '../../actors/kernel/read-budget.ts'
+import { PacedReader } from '../../actors/kernel/paced-reader.ts'
 import type { QueueStats, Reply } from '../../backends/protocol/index.ts'
 import { isTerminal, JOB_STATES } from '../../core/job.ts'
 
@@ -11,12 +11,12 @@ export const ORDINARY_JOBS = 50_000
 /** The counts of a check may have stopped at this number. */
 const EXACT_COUNT = 10_000
 /** No later check resumes a brief scan, so a larger share would not complete it either. */
-const ALLOWANCE_MS: Readonly<Record<ScanMode, number>> = { brief: 75, continued: 250, complete: 250 }
+const COST_MAX_MS: Readonly<Record<ScanMode, number>> = { brief: 75, continued: 250, complete: Infinity }
 /** The latency of a distant store costs no budget, but the caller waits for it. */
 const DURATION_MAX_MS = 5_000
 /**
  * A ping that waits behind the check's other reads overstates the latency, and the pages then seem to cost nothing. So
- * a scan also stops after about as many jobs as a fast store scans within the allowance.
+ * a scan also stops after about as many jobs as a fast store scans within that cost.
  */
 const JOBS_PER_MS = 1_000
 /** Returning a job costs the store about as much as scanning this many. */
@@ -45,31 +45,44 @@ async function exceedsOrdinary(queues: readonly QueueStats[], backend: BackendAc
   return total - unfinishedIn(large) + unfinishedIn(recount.queues) > ORDINARY_JOBS
 }
 
-/** The share of one scan in one check. */
+/** The share of one scan in one check. A check that repeats is charged to the client's read budget as a whole. */
 export class ScanBudget {
-  readonly #reads: ReadBudget
+  readonly #reader: PacedReader
   readonly #endsAt: number
   #jobsLeft: number
+  #readMs = 0
+  #roundTrips = 0
+  #latencyMs: number | null = null
 
   constructor(
     private readonly backend: BackendActor,
     private readonly mode: ScanMode,
   ) {
-    this.#reads = new ReadBudget(backend, ALLOWANCE_MS[mode])
+    this.#reader = new PacedReader(backend)
     this.#endsAt = backend.clock.monotonic() + DURATION_MAX_MS
-    this.#jobsLeft = ALLOWANCE_MS[mode] * JOBS_PER_MS
+    this.#jobsLeft = COST_MAX_MS[mode] * JOBS_PER_MS
   }
 
   get isSpent(): boolean {
     if (this.mode === 'complete') return false
-    return this.#reads.waitMs > 0 || this.#jobsLeft <= 0 || this.backend.clock.monotonic() >= this.#endsAt
+    return this.#isTooCostly || this.#jobsLeft <= 0 || this.backend.clock.monotonic() >= this.#endsAt
+  }
+
+  get #isTooCostly(): boolean {
+    return this.#readMs - this.#roundTrips * (this.#latencyMs ?? 0) > COST_MAX_MS[this.mode]
   }
 
   countPage({ jobs, scannedCount = jobs.length }: Reply<'job.list'>): void {
     this.#jobsLeft -= scannedCount + jobs.length * SCANS_PER_RETURNED_JOB
   }
 
-  step<T>(read: () => Promise<T>, roundTrips: number): Promise<T> {
-    return this.mode === 'complete' ? this.#reads.pace(read, roundTrips) : this.#reads.spend(read, roundTrips)
+  async step<T>(read: () => Promise<T>, roundTrips: number): Promise<T> {
+    if (this.mode === 'complete') return this.#reader.pace(read, roundTrips)
+    const startedAt = this.backend.clock.monotonic()
+    const result = await read()
+    this.#readMs += this.backend.clock.monotonic() - startedAt
+    this.#roundTrips += roundTrips
+    if (this.#isTooCostly) this.#latencyMs ??= await this.#reader.budget.estimateLatencyMs()
+    return result
   }
 }

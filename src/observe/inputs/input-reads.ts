@@ -2,6 +2,7 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
 import { readInParts } from '../../actors/kernel/job-reads.ts'
+import type { PacedReader } from '../../actors/kernel/paced-reader.ts'
 import { decodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef, loadedLength } from '../../backends/value/blob-ref.ts'
@@ -9,7 +10,6 @@ import { isUnavailable, isWrapped, unreadableError } from '../../backends/value/
 import type { JobId } from '../../core/job.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { type InputText, toInputText } from './input-text.ts'
-import type { SearchBudget } from './search-budget.ts'
 
 /** A store also does work for the values that it omits, so few jobs are read beyond the end of a page. */
 const JOBS_PER_READ = 50
@@ -20,7 +20,7 @@ export interface InputReadOptions {
   /** Returns the part of the input that the user may see, or undefined to hide all of it. */
   readonly redact?: (input: unknown, type: string) => unknown
   /** Is charged for the reads from the store. Downloads and decoding do not load the store. */
-  readonly budget?: SearchBudget | undefined
+  readonly reader?: PacedReader | undefined
 }
 
 /** The text is null if the job does not exist. `isNextLoaded` is true if the next entry needs no further read. */
@@ -33,7 +33,7 @@ export async function* readInputTexts(
   options: InputReadOptions = {},
 ): InputTexts {
   for (const batch of batchesOf(ids, JOBS_PER_READ))
-    for await (const part of readInParts(batch, options.budget ?? backend))
+    for await (const part of readInParts(batch, options.reader ?? backend))
       for (const [index, id] of part.ids.entries()) {
         const [job, next] = [part.jobs[index], part.jobs[index + 1]]
         const isNextLoaded = next === null || (next !== undefined && !isBlobRef(next.payload))

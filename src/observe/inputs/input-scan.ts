@@ -6,6 +6,8 @@ import type { InputTexts } from './input-reads.ts'
 import type { InputFinder, InputText } from './input-text.ts'
 import { sumUnsearched, type Unsearched, type UnsearchedReason } from './unsearched.ts'
 
+/** A page of a list takes at least this many requests, one after another. */
+export const LIST_ROUND_TRIPS = 2
 /** A step has this long to list jobs, and as long again to start reads of inputs. It searches every input it has read. */
 const STEP_MS = 200
 

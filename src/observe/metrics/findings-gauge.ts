@@ -1,4 +1,5 @@
 /** Refreshes `holdfast_findings` in the background, because reading the findings can take longer than a scrape may. */
+import { BUDGET_FACTOR } from '../../actors/kernel/read-budget.ts'
 import type { Clock, TimerHandle, Timers } from '../../core/clock.ts'
 import { toFailure } from '../../core/failure.ts'
 import type { Logger } from '../../core/telemetry.ts'
@@ -7,7 +8,7 @@ import type { Sample } from './metric-list.ts'
 import { Counts } from './series.ts'
 
 /** Within these bounds, the pause keeps the refreshes to 5 % of the time. */
-const PAUSE = { minMs: 30_000, maxMs: 300_000, factor: 19 } as const
+const PAUSE = { minMs: 30_000, maxMs: 300_000, factor: BUDGET_FACTOR - 1 } as const
 /** A refresh counts as failed while it has been running for longer than this. */
 const OVERDUE_MS = 60_000
 

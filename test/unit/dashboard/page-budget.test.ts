@@ -152,6 +152,22 @@ test('expensive reads share one budget, and none of them starves', async () => {
   for (const type of expensive) expect(meter.calls.filter((each) => each === type).length).toBeGreaterThan(15)
 })
 
+test('pages, a search and scrapes share one budget, and none of them starves', async () => {
+  const { hf, meter, get, wait, poll, charge } = await scene({ queues: 3 })
+  // Loads their code, which takes real time.
+  await Promise.all([hf.metrics(), get('jobs?input=absent')])
+  const expensive = ['schedule.list', 'job.get', 'queue.stats']
+  charge((type) => (expensive.includes(type) ? 200 : 0))
+  const repeat = async (read: () => Promise<unknown>): Promise<void> => {
+    for (;;) await read().then(() => wait(2_000))
+  }
+  void repeat(() => hf.metrics())
+  void repeat(() => get('jobs?input=absent'))
+  const { share } = await poll(['schedules'])
+  expect(share).toBeLessThan(SHARE_MAX)
+  for (const type of expensive) expect(meter.calls.filter((each) => each === type).length).toBeGreaterThan(5)
+})
+
 test('a cheap page keeps its interval beside an expensive one', async () => {
   const { poll, charge } = await scene({ queues: 3 })
   charge((type) => (type === 'job.list' ? 200 : 0))

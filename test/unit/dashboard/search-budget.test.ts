@@ -19,13 +19,13 @@ const UNPACED_MS = 250 + 250
 
 /** Only the oldest job has the input `ada`. */
 async function openStore({ readMs = 15, latencyMs = 0, jobs = JOBS } = {}) {
-  const load = { busyMs: 0 }
+  const load = { busyMs: 0, latencyMs }
   const { world, process, store } = virtualClient(() => ({}))
   const backend = over(store, {
     async call(type, request) {
       const costMs = type === 'job.list' || type === 'job.get' ? readMs : 0
       load.busyMs += costMs
-      await delay(costMs + latencyMs, process)
+      await delay(costMs + load.latencyMs, process)
       return store.call(type, request)
     },
   })
@@ -100,6 +100,21 @@ test('the latency of a distant store causes no pause', async () => {
   expect(countOf(result)).toBe(1)
   // A page of 500 jobs takes 11 calls, and the budget measures the latency with two more.
   expect(elapsedMs).toBeLessThanOrEqual(((JOBS / 500) * 11 + 2) * 10)
+})
+
+test.each([
+  ['before the first search', 0],
+  ['between two searches', 1],
+])('a slow moment of the network %s leaves later searches paced', async (_when, searchesBefore) => {
+  const { client, load, measure } = await openStore()
+  if (searchesBefore > 0) await measure(search(client))
+  load.latencyMs = 300
+  await measure(get(client, 'input=ada'))
+  load.latencyMs = 0
+  await measure(search(client))
+  load.busyMs = 0
+  const { elapsedMs } = await measure(search(client))
+  expect(load.busyMs - UNPACED_MS).toBeLessThanOrEqual(elapsedMs / 20)
 })
 
 test('a step searches all inputs of a slow read', async () => {
