@@ -186,3 +186,23 @@ test('a ctx.race that has lost an outer race takes a signal only when it is awai
   await job.run()
   expect(await job.result()).toEqual(['paid', 'paid'])
 })
+
+test.each([
+  ['is not retried after it has lost a race', false, [1]],
+  ['continues with its next try if it is awaited after a lost race', true, [1, 2]],
+])('a step with a backoff in memory %s', async (_, isAwaitedAgain, expected) => {
+  const { world, client, process } = virtualClient(() => ({}))
+  const tries: number[] = []
+  const charge = ({ attempt }: { attempt: number }) =>
+    tries.push(attempt) === 1 ? Promise.reject(new Error('down')) : 1
+  const handler = handle(task, async (_, ctx) => {
+    const card = ctx.step('card', charge, { retry: retry.fixed(2, 300) })
+    await Promise.race([card, ctx.sleep('patience', 100)])
+    await ctx.step('invoice', () => delay(1_000, process))
+    if (isAwaitedAgain) await card
+  })
+  const result = client.worker({ handlers: [handler] }).then(async () => (await client.enqueue(task, null)).result())
+  await settledAt(world, result)
+  await result
+  expect(tries).toEqual(expected)
+})
