@@ -93,6 +93,23 @@ export function safeResumeSuite({ harness }: SuiteContext): void {
     expect((await hf.explain(stopped.id))?.suggestedAction).toMatch(/'refund' undoes.*--after-hook restart/)
   })
 
+  it('names the refund in a catch when it asks about a harmless hook', async () => {
+    const hf = await harness().connect()
+    const alert = defineJob('alert')
+    const alerted = defineJob('alerted', { workflow: true, onDead: alert })
+    const handlers = [
+      handle(alert, () => null),
+      handle(alerted, async (_, ctx) => {
+        for (const name of ['charge', 'refund', 'apology']) await ctx.step(name, () => null)
+        throw new PermanentError('out of stock')
+      }),
+    ]
+    const { id } = await hf.enqueue(alerted, null)
+    await drain(hf, { handlers })
+    for (const message of [(await hf.explain(id))?.suggestedAction, (await hf.redrive(id)).errors[0]?.message])
+      for (const name of ["hook 'alert'", "'charge', 'refund', 'apology'"]) expect(message).toContain(name)
+  })
+
   it('fails a job that returns without its last step, until it gets afterHook', async () => {
     const hf = await harness().connect()
     let steps = ['charge', 'removed']
