@@ -48,6 +48,8 @@ const cleanRun = () => ({
     ...[1, 2].map((attempt) => effect('order', 'deliver', attempt, { epoch: 2 + attempt })),
     ...[1, 2].map((attempt) => effect('hook', 'refund', attempt)),
   ],
+  sold: [{ plan: { number: 0, isCancelled: false }, ...AFTER }],
+  shopCalls: ['charge', 'refund', 'invoice', 'ship'].map((call) => ({ number: 0, call, key: call })),
   runs: [{ number: PLAIN, epoch: 2, ...AFTER }],
   acks: [{ number: PLAIN, epoch: 2, ...AFTER }],
   takes: [],
@@ -101,6 +103,9 @@ test.each<[string, string, (run: Run) => unknown]>([
   ['a skipped try', 'effects', (run) => run.effects.shift()],
   ['a step with two keys', 'keys', (run) => Object.assign(run.effects[0] ?? {}, { key: 'other' })],
   ['two steps with one key', 'keys', (run) => run.effects.push(effect('other', 'charge', 1, { key: 'order charge' }))],
+  ['a second payment', 'shop', (run) => run.shopCalls.push({ number: 0, call: 'charge', key: 'again' })],
+  ['a shipment after a refund', 'shop', (run) => run.shopCalls.splice(2, 1)],
+  ['a paid order that was not shipped', 'shop', (run) => run.shopCalls.pop()],
   ['a missing hook', 'hooks', (run) => run.effects.splice(-2)],
 ])('reports %s', (_, rule, change) => {
   expect(brokenRules(change)).toEqual([rule])

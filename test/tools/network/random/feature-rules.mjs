@@ -1,9 +1,11 @@
 // The rules for the jobs of `features.mjs`. Like the stress checker, they use no code of Holdfast.
 import { isDeepStrictEqual } from 'node:util'
+import { QUEUES } from '../../../support/shop/orders.mjs'
 import { repeats } from '../../stress/checker.mjs'
 import { ACCOUNTS, partsOf, STEPS, SUB_JOBS } from './features.mjs'
 
 export const isFinished = ({ state }) => ['completed', 'dlq', 'cancelled'].includes(state)
+const MAY_FAIL = ['order', ...Object.values(QUEUES)]
 const idsOf = (accepted) => new Set(accepted.map(({ id }) => id))
 const ofKind = (survivors, wanted) => survivors.filter(({ kind }) => kind === wanted)
 const completed = (survivors, kind) => ofKind(survivors, kind).filter(({ job }) => job?.state === 'completed')
@@ -15,7 +17,7 @@ function* stuck({ jobs, lost, failedCallers, exposed, isSharded }) {
   const mayCancel = new Set([...endedCallers, ...idsOf(isSharded ? exposed : [])])
   for (const { id, queue, state, attempts, lastFailure, invokedBy } of jobs) {
     const endedWithCaller = endedCallers.has(id) || (state === 'cancelled' && mayCancel.has(invokedBy))
-    if (queue === 'order' ? !isFinished({ state }) : state !== 'completed' && !endedWithCaller)
+    if (MAY_FAIL.includes(queue) ? !isFinished({ state }) : state !== 'completed' && !endedWithCaller)
       yield `${queue} job ${id} is ${state} after ${attempts} attempts (${lastFailure?.message ?? 'no failure'})`
   }
 }

@@ -1,5 +1,6 @@
-// The rules for the sagas of `orders.mjs` and their ledger of effects.
+// The rules for the sagas of `orders.mjs` and `shop.mjs`, and their ledgers of effects.
 import { isDeepStrictEqual } from 'node:util'
+import { judgeOrder } from '../../../support/shop/rules.mjs'
 import { fateOf, TRIES } from './orders.mjs'
 
 const STEPS = Object.keys(TRIES)
@@ -76,4 +77,12 @@ function* hooks({ survivors, effects: ledger, exposed, isSharded, mayBeForgotten
   }
 }
 
-export const ORDER_RULES = [orders, effects, keys, hooks]
+/** A failover can lose a redrive of any earlier order, so only the later orders are judged after one. */
+function* shop({ sold, shopCalls, mayBeForgotten }) {
+  for (const { plan, from } of sold) {
+    const calls = shopCalls.filter(({ number }) => number === plan.number)
+    if (!mayBeForgotten({ from, to: Number.POSITIVE_INFINITY })) yield* judgeOrder(plan, calls)
+  }
+}
+
+export const ORDER_RULES = [orders, effects, keys, hooks, shop]

@@ -23,7 +23,7 @@ const CANDIDATES = {
 }
 
 /** Returns a function that draws whole numbers from `min` to `max`. */
-function drawing(text) {
+export function drawing(text) {
   let draws = 0
   return (min, max) => {
     draws += 1

@@ -7,6 +7,7 @@ import { retrying } from '../retrying.mjs'
 import { defineFeatures } from './features.mjs'
 import { decide, defineOrders } from './orders.mjs'
 import { PRODUCERS } from './plan.mjs'
+import { runShop } from './shop.mjs'
 
 /** The jobs of the stress workload that share a key. They are sent together, so that they compete. */
 const GROUP = 5
@@ -14,7 +15,7 @@ const INTERVAL_MS = { plain: 400, group: 8_000, feature: 2_000 }
 /** Some decisions arrive before the order waits for them, and some after it was suspended. */
 const DECISION_MS = [500, 4_000]
 
-const { entry, url, poolUrl, name } = readSettings()
+const { entry, url, poolUrl, folder, name } = readSettings()
 const holdfast = await import(entry)
 const hf = await holdfast.connect(url, CONNECT_OPTIONS)
 const [jobs, features] = [defineJobs(holdfast), { ...defineFeatures(holdfast), ...defineOrders(holdfast) }]
@@ -78,6 +79,7 @@ async function produceAll() {
     produce('plain', INTERVAL_MS.plain, (call) => [backlogNumber('plain', call)], enqueuing('plain', jobs.plain)),
     ...KINDS.map(produceGroups),
     produceOrders(),
+    runShop(holdfast, hf, { folder, numberAt: ownNumber, isStopping: () => isStopping }),
     ...['workflow', 'caller', ...(poolUrl ? ['booking'] : [])].map((kind) => produceFeature(kind)),
     produceFeature('cart', async ([number]) => [await cart.send('add', number, keyed('cart', number))]),
   ])

@@ -3,6 +3,7 @@ import { readRecords } from '../../stress/journal.mjs'
 import { defineFeatures, STEPS } from './features.mjs'
 import { readEffects } from './orders.mjs'
 import { PRODUCERS } from './plan.mjs'
+import { openLedger } from './shop.mjs'
 
 const HAS_OUTPUT = ['workflow', 'caller', 'order']
 
@@ -32,6 +33,8 @@ export async function readRun(holdfast, hf, { store, fleet, folder }) {
     jobs,
     entities,
     effects: readEffects(folder),
+    sold: fleet.producers.flatMap((producer) => producer.events('sold')),
+    shopCalls: openLedger(folder).readAll(),
     ledger: (await store.query?.('SELECT number FROM ledger')) ?? [],
     accounts: (await store.query?.('SELECT id, bookings FROM account')) ?? [],
     ...Object.fromEntries(journals),

@@ -1,6 +1,7 @@
 // Runs the workload under the faults of one plan, waits until the fleet has recovered, and judges the records.
 import { mkdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { openDeadLetters, RECOVERIES } from '../../../support/shop/operator.mjs'
 import { now } from '../../stress/journal.mjs'
 import { CONNECT_OPTIONS, limitsOf } from '../../stress/workload.mjs'
 import { retrying } from '../retrying.mjs'
@@ -54,7 +55,11 @@ async function recover(holdfast, hf, fleet, window) {
   for (const producer of fleet.producers)
     for (const decision of producer.events('decided'))
       if (overlaps(window, { ...decision, pid: producer.pid })) await retrying(() => decide(hf, decision))
-  await poll(async () => (await listJobs(hf)).every(isFinished), deadline - now(), 2_000)
+  async function isRecovered() {
+    await retrying(() => RECOVERIES['redrive all'](hf))
+    return (await listJobs(hf)).every(isFinished) && (await openDeadLetters(hf)).length === 0
+  }
+  await poll(isRecovered, deadline - now(), 1_000)
   return violations
 }
 
