@@ -79,13 +79,17 @@ export async function cancel(
 /** Calls `onReady` for each queue that now has a runnable job. */
 export async function promote(
   session: RedisSession,
-  { ids, keepsWaits, releasedBy }: Request<'job.promote'>,
+  { ids, keepsWaits, releasedBy, delayedBy }: Request<'job.promote'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.promote'>> {
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
   for (const { queue, chunk, idsInQueue } of moveBatches(ids)) {
     const jobs = releasedBy ? chunk.map(({ index }, at) => `${idsInQueue[at]}\n${releasedBy[index]}`) : idsInQueue
-    const args = keepsWaits ? ['/keep-waits', ...jobs] : jobs
+    const args = [
+      ...(keepsWaits ? ['/keep-waits'] : []),
+      ...(delayedBy === undefined ? [] : [`/${delayedBy}`]),
+      ...jobs,
+    ]
     const letters = textOf(await session.runOnJobs('job_promote', queue, args, hasMissing))
     if (letters.includes(PromoteCode.PROMOTED)) onReady(queue)
     for (const [position, { item, index }] of chunk.entries())

@@ -97,13 +97,21 @@ function cancellationFinish({ id, state, token }: FoundRow, { retentionMs, dead 
   return { ...jobFinish, to: 'cancelled', attempt: isRunning ? { outcome: 'cancelled', failure } : null }
 }
 
-/** Locks the jobs, so that none can start to wait before it is promoted. */
-function* withoutSuspended(ids: readonly JobId[]): Plan<readonly JobId[]> {
-  const jobs = yield* read<LockedRow & { readonly lease_epoch: number }>('job_lock', byId(ids))
-  return jobs.filter(({ state, lease_epoch }) => state !== 'scheduled' || lease_epoch === 0).map(({ id }) => id)
+interface DelayedRow extends LockedRow {
+  readonly lease_epoch: number
+  readonly is_delayed: number
 }
 
-export function* promote({ ids, keepsWaits, releasedBy }: Request<'job.promote'>): Plan<Reply<'job.promote'>> {
+/** Locks the jobs, so that none can start another wait before it is promoted. */
+function* promotable(ids: readonly JobId[], { keepsWaits, delayedBy }: Request<'job.promote'>): Plan<readonly JobId[]> {
+  if (!keepsWaits && delayedBy === undefined) return ids
+  const isPromotable = ({ state, lease_epoch, is_delayed }: DelayedRow): boolean =>
+    keepsWaits ? state !== 'scheduled' || lease_epoch === 0 : lease_epoch === delayedBy && is_delayed === 1
+  return (yield* read<DelayedRow>('job_lock', byId(ids))).filter(isPromotable).map(({ id }) => id)
+}
+
+export function* promote(request: Request<'job.promote'>): Plan<Reply<'job.promote'>> {
+  const { ids, keepsWaits, releasedBy } = request
   if (releasedBy !== undefined) {
     const rows = ids.map((id, index) => ({ id, epoch: releasedBy[index] }))
     const { written } = yield* write('job_promote_released', rows)
@@ -111,8 +119,8 @@ export function* promote({ ids, keepsWaits, releasedBy }: Request<'job.promote'>
   }
   const distinctIds = [...new Set(ids)]
   const promotedIds = yield* atomically(function* () {
-    if (!keepsWaits) yield* wake(distinctIds)
-    const candidates = keepsWaits ? yield* withoutSuspended(distinctIds) : distinctIds
+    const candidates = yield* promotable(distinctIds, request)
+    if (!keepsWaits) yield* wake(candidates)
     return new Set(writtenItems(candidates, yield* write('job_promote', byId(candidates))))
   })
   const unpromotedIds = distinctIds.filter((id) => !promotedIds.has(id))

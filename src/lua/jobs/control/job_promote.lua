@@ -2,7 +2,7 @@
 --
 --! keys: meta definitions runs history ready scheduled retrying waiting_index deadlines steps step_index feed
 --! args per job:
---!   id  or the marker `/keep-waits`, which gets no code. After it, suspended jobs are left unchanged
+--!   id  or a marker for the following jobs, which gets no code: `/keep-waits`, or a slash and `delayedBy`
 --! returns: a `PromoteCode` per job
 --! flags: allow-oom
 
@@ -16,7 +16,7 @@ local feed_moves = require('streams/feed_moves')
 local partition_queue = Variant.TOPIC and require('topics/partition_queue')
 
 -- Returns the job's `PromoteCode`.
-local function promote_job(queue, argument, keeps_waits)
+local function promote_job(queue, argument, keeps_waits, delayed_by)
   local id, released_by = string.match(argument, '^(.*)\n(%d+)$')
   id = id or argument
   local definition, run_record = redis.call('HGET', Key.definitions, id), redis.call('HGET', Key.runs, id)
@@ -33,6 +33,13 @@ local function promote_job(queue, argument, keeps_waits)
   if released_by then
     local is_released = stored_run and scheduled_at and tonumber(scheduled_at) > clock.now
     if not is_released or Token.epoch(stored_run.token) ~= released_by then return PromoteCode.INVALID_STATE end
+  end
+  if delayed_by then
+    local due_at = scheduled_at or redis.call('ZSCORE', Key.retrying, member)
+    local epoch = stored_run and Token.epoch(stored_run.token) or 0
+    if not due_at or tonumber(due_at) <= clock.now or tonumber(epoch) ~= delayed_by then
+      return PromoteCode.INVALID_STATE
+    end
   end
   local removed_count = redis.call('ZREM', Key.scheduled, member) + redis.call('ZREM', Key.retrying, member)
   if removed_count == 0 then return PromoteCode.INVALID_STATE end
@@ -57,12 +64,14 @@ if Variant.TOPIC then partition_queue.check_keys() end
 permissions.check(Key.definitions, permissions.MOVE_COMMANDS)
 local queue = { move_feed = feed_moves.recorder }
 
-local codes, keeps_waits = {}, false
+local codes, keeps_waits, delayed_by = {}, false, nil
 for _, id in ipairs(ARGV) do
   if id == '/keep-waits' then
     keeps_waits = true
+  elseif string.find(id, '^/%d+$') then
+    delayed_by = tonumber(string.sub(id, 2))
   else
-    codes[#codes + 1] = promote_job(queue, id, keeps_waits)
+    codes[#codes + 1] = promote_job(queue, id, keeps_waits, delayed_by)
   end
 end
 checkpoint_store.save()

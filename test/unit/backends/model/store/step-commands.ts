@@ -197,7 +197,17 @@ async function promoteJob(pair: Pair, id: string, options: PromoteOptions): Prom
 }
 
 const promote = fc
-  .tuple(target, fc.constantFrom<PromoteOptions[]>({}, { keepsWaits: true }, { releasedBy: [1] }, { releasedBy: [2] }))
+  .tuple(
+    target,
+    fc.constantFrom<PromoteOptions[]>(
+      {},
+      { keepsWaits: true },
+      { releasedBy: [1] },
+      { releasedBy: [2] },
+      { delayedBy: 0 },
+      { delayedBy: 1 },
+    ),
+  )
   .map(
     ([idIn, options]): Command =>
       (pair) =>
