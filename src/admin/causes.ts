@@ -1,7 +1,7 @@
 /**
- * Groups dead letters by cause. Two failures have the same cause if their code, error name and first application stack
- * frame are equal, and their messages differ only in numbers, IDs and quoted strings. The UI calls a cause an "error
- * group".
+ * Groups dead letters by cause. Two failures have the same cause if their code, error name, step and first application
+ * stack frame are equal, and their messages differ only in quoted strings, IDs, and numbers other than status codes.
+ * The UI calls a cause an "error group".
  */
 import { createHash } from 'node:crypto'
 import type { Failure, JobRecord } from '../core/job.ts'
@@ -12,6 +12,8 @@ export interface Cause {
   readonly text: string
   /** The first application frame of the stack trace. */
   readonly frame: string | null
+  /** The step that failed, with placeholders for the index or ID in its name. */
+  readonly step?: string
 }
 
 /** Messages are truncated, because the tail of a long message usually contains job-specific data. */
@@ -24,6 +26,24 @@ const QUOTED_TEXT = /(?<![\p{L}\p{N}])(?:'[^']*'|"[^"]*"|`[^`]*`|“[^”]*”|�
 const TERMS_WITH_DIGITS =
   /^(?:s3|ec2|k8s|http[123]|h2|ipv[46]|utf-?(?:8|16)|sha-?\d+|md5|base64|x509|oauth2|i18n|postgres\d*)$/i
 
+/**
+ * Any number in the range of the HTTP and SMTP errors counts as a status code, unless its neighbours show that it is an
+ * ID or an amount. A wrong guess only splits a group, while a missed code would put two problems under one Redrive.
+ */
+const ERROR_STATUS = /^[45]\d\d$/
+const BEFORE_ID = /\b(?:id|user|customer|account|tenant|order|invoice|item|record|row|line|page|job|port|of)[\s:=]*$/i
+const UNIT = /^\s*(?:ms|s|(?:milli)?seconds|bytes|[kmg]i?b|characters|items|rows|of)\b/i
+const BEFORE_CODE = /(?:status|code)[\s:=]*$/i
+
+const isStatusCode = (number: string, before: string, after: string): boolean =>
+  BEFORE_CODE.test(before)
+    ? /^\d{1,5}$/.test(number)
+    : ERROR_STATUS.test(number) && !BEFORE_ID.test(before) && !UNIT.test(after)
+
+/** The parts of a step's name that differ between the turns of a loop, as in `page-7` or `send:<uuid>`. */
+const VARIABLE_IN_STEP =
+  /(?<![\p{L}\p{N}])(?:[\w.+-]+@[\w.-]+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+|(?=[a-z]*\d)[a-z\d]{12,})(?![\p{L}\p{N}])/giu
+
 /** Returns the first line of a message, with placeholders for the parts that vary between jobs. */
 export function normalizeMessage(message: string): string {
   const masked = firstLine(message).replace(QUOTED_TEXT, '‹…›').replace(WORD, maskWord)
@@ -32,10 +52,13 @@ export function normalizeMessage(message: string): string {
 
 const firstLine = (message: string): string => (message.trim().split('\n', 1)[0] ?? '').slice(0, MESSAGE_CHARS)
 
-function maskWord(word: string): string {
+function maskWord(word: string, at: number, line: string): string {
   const trailingPunctuation = /[.:/]*$/.exec(word)?.[0] ?? ''
   const body = word.slice(0, word.length - trailingPunctuation.length)
   if (/.@./.test(body)) return `‹…›${trailingPunctuation}`
+  // The code can be joined to its name, as in `status:503` or `HTTP_503`.
+  const [, name = '', number = ''] = /^([a-z]+[:_-])?(\d+)$/i.exec(body) ?? []
+  if (number !== '' && isStatusCode(number, line.slice(0, at) + name, line.slice(at + word.length))) return word
   return /\p{N}/u.test(body) && !TERMS_WITH_DIGITS.test(body) ? `‹n›${trailingPunctuation}` : word
 }
 
@@ -66,20 +89,24 @@ const prefixErrorName = (line: string, name: string): string =>
   GENERIC_ERROR_NAMES.has(name) || line.startsWith(name) ? line : `${name}: ${line}`
 
 /**
- * Returns the first line unchanged. Used if all jobs of a cause have the same message, because numbers such as status
- * codes are informative.
+ * Returns the first line unchanged. Used if all jobs of a cause have the same message, because its numbers are
+ * informative.
  */
 export const exactMessage = ({ name = '', message }: Failure): string => prefixErrorName(firstLine(message), name)
 
-export function causeOf({ code, name = '', message, stack }: Failure): Cause {
+export function causeOf({ code, name = '', message, stack, step: stepName }: Failure): Cause {
+  const step = stepName?.slice(0, MESSAGE_CHARS).replace(VARIABLE_IN_STEP, '‹n›')
   const pattern = normalizeMessage(message)
-  const text = prefixErrorName(pattern, name)
+  const text = prefixErrorName(
+    step === undefined ? pattern : pattern.replace('the step ‹…›', () => `the step '${step}'`),
+    name,
+  )
   const frame = applicationFrame(stack)
   const id = createHash('sha256')
-    .update(JSON.stringify([code, name, pattern, frame]))
+    .update(JSON.stringify([code, name, pattern, frame, ...(step === undefined ? [] : [step])]))
     .digest('hex')
     .slice(0, CAUSE_ID_CHARS)
-  return { id, code, text, frame }
+  return { id, code, text, frame, ...(step !== undefined && { step }) }
 }
 
 /** Returns null if the job is not a dead letter. */

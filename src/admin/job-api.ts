@@ -58,7 +58,7 @@ export type JobRow = Pick<
   readonly limit?: ListedLimitWait
   /** The message type, if the job belongs to an entity. */
   readonly message?: string
-  /** The last error, on one line. */
+  /** The last error, on one line. In `GET jobs`, a job in the backoff of a step has that step's error. */
   readonly failure: string | null
   /** A fraction from 0 to 1, a text, or null if the handler has not reported progress. */
   readonly progress: number | string | null
@@ -192,6 +192,8 @@ export interface JobLogs extends ApiResponse {
     readonly text: string
     readonly fields: Readonly<Record<string, unknown>>
   }[]
+  /** Set if lines before or among these are no longer stored. */
+  readonly hasGap?: true
   /** Pass this cursor as `after` to get the next lines. */
   readonly after: string | null
 }
@@ -232,6 +234,11 @@ export interface JobActionRequest {
   readonly value?: unknown
   /** For `cancel`: revokes the lease of a running job. */
   readonly force?: boolean
+  /**
+   * For `retry`: names the wait to end, by the `leaseEpoch` that the job had during it. If that wait is over, the
+   * request fails with 409.
+   */
+  readonly leaseEpoch?: number | null
 }
 
 export interface JobActionResult extends ApiResponse {
@@ -291,6 +298,14 @@ export interface OperationRequest {
   readonly afterHook?: AfterHook
   /** Default true with `resume`. */
   readonly reuseKeys?: boolean
+}
+
+/** `POST operations/count` takes the body of `POST operations`, and changes nothing. */
+export interface OperationCount extends ApiResponse {
+  /** The jobs that the operation would act on. */
+  readonly total: Count
+  /** The other matching jobs, which `retry` skips because they sleep or wait. */
+  readonly waiting: number
 }
 
 /** The response of `POST operations`, `GET operations/:id` and `DELETE operations/:id`, which stops the operation. */

@@ -26,8 +26,11 @@ export interface FleetOutcomes {
   readonly moreWorkers: number
 }
 
-/** `failed` counts attempts, and includes `dead`. */
-export type AttemptTotals = Readonly<Record<'completed' | 'failed' | 'dead' | 'cancelled', number>>
+/** `failed` counts attempts and step tries, and includes `dead`. */
+export interface AttemptTotals extends Readonly<Record<'completed' | 'failed' | 'dead' | 'cancelled', number>> {
+  /** Set if the store has too many cancelled jobs to read, so that `cancelled` is a lower bound. */
+  readonly hasMoreCancelled?: true
+}
 
 export interface JobTypeRow extends Pick<JobTypeDetail, 'queues' | 'totals'> {
   readonly type: string
@@ -39,7 +42,7 @@ export interface JobTypeRow extends Pick<JobTypeDetail, 'queues' | 'totals'> {
 export interface JobTypes extends ApiResponse {
   /** The period of the figures. */
   readonly hours: number
-  /** The types with a finished attempt in that period, by name. */
+  /** The types with a finished attempt or a cancelled job in that period, by name. */
   readonly types: readonly JobTypeRow[]
 }
 

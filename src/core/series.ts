@@ -51,7 +51,7 @@ const SUBDIVISIONS = Array.from({ length: BUCKET_COUNT }, (_, index) =>
 
 /**
  * `retried` counts the failed tries of steps that a durable backoff follows. `recovered` counts those tries again when
- * their step succeeds. Neither is an attempt, so charts and outcomes omit them.
+ * their step succeeds. Neither is an attempt, so the outcomes omit them.
  */
 export type StepCounter = 'retried' | 'recovered'
 

@@ -32,6 +32,10 @@ export function jobPath(id: string, screen: 'jobs' | 'operations' = 'jobs'): str
 export const typePath = (type: string, queue = ''): string =>
   `${buildPath('types', type)}${queue && `?queue=${encodeURIComponent(queue)}`}`
 
+/** The list of dead letters, or the error group `id`, restricted by `filter`. */
+export const deadPath = (filter: URLSearchParams | string, ...id: readonly string[]): string =>
+  `${buildPath('dead', ...id)}${String(filter) && `?${filter}`}`
+
 export const kindPath = ({ queue, name }: EntityKind): string => buildPath('entities', queue, name)
 
 export const entityPath = (address: EntityAddress, view: 'entity' | 'state' = 'entity'): string =>

@@ -1,6 +1,6 @@
 /** Sums the attempt statistics that workers report. A bucket has one point per queue and job type. */
 import type { SeriesBucket, SeriesPoint } from '../../backends/protocol/index.ts'
-import { addNumbers, bucketsIn, outcomeIn, type SeriesNumbers } from '../../core/series.ts'
+import { addNumbers, bucketsIn, outcomeIn, type SeriesNumbers, stepTriesIn } from '../../core/series.ts'
 
 export type PointFilter = (point: SeriesPoint) => boolean
 
@@ -16,6 +16,10 @@ export const finishedCount = (numbers: SeriesNumbers): number =>
 
 /** The number of failed attempts, including final ones. */
 export const failedCount = (numbers: SeriesNumbers): number => outcomeIn(numbers, 'failed') + outcomeIn(numbers, 'dlq')
+
+/** The failures that the dashboard shows. A step with a durable backoff fails without failing an attempt. */
+export const failedWithSteps = (numbers: SeriesNumbers): number =>
+  failedCount(numbers) + stepTriesIn(numbers, 'retried')
 
 /** Estimates for how long the attempts have held their slots, in milliseconds. */
 export const slotTime = (numbers: SeriesNumbers): number =>

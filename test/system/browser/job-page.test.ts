@@ -116,6 +116,9 @@ test('a dead letter can be found, inspected and replayed with the keyboard alone
   const source = new URL(page.url()).pathname
   await afterPaint()
   await page.keyboard.press('r')
+  await page.getByRole('dialog').getByRole('button', { name: 'Go back' }).waitFor()
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter')
   await page.waitForURL((url) => url.pathname !== source)
   await page.locator('h1 .state.is-completed').waitFor()
   const replay = await hf.get(new URL(page.url()).pathname.replace('/jobs/', ''))

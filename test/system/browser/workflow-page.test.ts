@@ -77,10 +77,10 @@ test('offers to redrive a dead letter without a hook, even if only some sub-jobs
 test.each([
   [['Redrive'], ['reserve', 'charge']],
   [
-    ['More', 'Replay remaining steps'],
+    ['More', 'Replay remaining steps…', 'Skip completed steps'],
     ['reserve', 'charge'],
   ],
-  [['More', 'Replay'], ['charge']],
+  [['More', 'Replay…', 'Replay job'], ['charge']],
 ])('%j keeps the key of the step that failed, and the menu offers a new one', async (path, steps) => {
   const keys: string[] = []
   const run = (name: string, key: string) => {
@@ -131,7 +131,7 @@ test('cancels only the jobs with the selected wait', async () => {
   await open('/jobs?waitingFor=signal')
   await page.getByText('All matching').click()
   await page.getByText('Cancel…').click()
-  await press('Cancel all')
+  await press('Cancel 1')
   const operations = async () => (await hf.list({ state: 'completed', inputs: true })).jobs
   await expectEventually(operations).toMatchObject([{ input: { filter: { waitingFor: 'signal' } } }])
   expect(await Promise.all(ids.map(async (id) => (await hf.get(id))?.state))).toEqual(['cancelled', 'scheduled'])

@@ -3,10 +3,21 @@ import { signal } from '@preact/signals'
 import type { JobId } from '../../../core/job.ts'
 import { useShortcuts } from '../keys.ts'
 import { Icon } from '../parts/icon.tsx'
+import { BASE } from '../requests.ts'
 import { href, jobPath, navigate } from '../routes.ts'
 
 /** The job IDs of the most recently viewed list, in display order. */
-export const listedJobIds = signal<readonly JobId[]>([])
+const listedJobIds = signal<readonly JobId[]>([])
+let listPath = ''
+
+/** Call this on the page that lists the jobs. */
+export function rememberList(jobs: readonly { readonly id: JobId }[]): void {
+  listedJobIds.value = jobs.map(({ id }) => id)
+  listPath = location.pathname.slice(BASE.length) + location.search
+}
+
+/** The list from which the job was opened. The history cannot say, because the job may be open in a new tab. */
+export const listPathOf = (id: JobId): string => (listedJobIds.peek().includes(id) ? listPath : '/jobs')
 
 export function Neighbours({ id }: { id: JobId }) {
   const index = listedJobIds.value.indexOf(id)

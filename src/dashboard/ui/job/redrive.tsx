@@ -10,9 +10,8 @@ import { count } from '../parts/format.ts'
 import { showToast } from '../parts/toast.tsx'
 import { fetchOnce, mutate, session } from '../requests.ts'
 import { jobApiPath, jobPath, navigate } from '../routes.ts'
-import { type BulkAction, describeTotal, HookField, SPREAD_OPTIONS, startOperation } from './operation-dialog.tsx'
-
-type Selection = Omit<BulkAction, 'action'>
+import { type Counted, describeTotal, SPREAD_OPTIONS, withCount } from './bulk-dialog.tsx'
+import { HookField, type Selection, startOperation } from './operation-dialog.tsx'
 
 /** How long the job page waits for its operation, before it shows the operation's page instead of the new job. */
 const POLLS_MAX = 20
@@ -22,14 +21,14 @@ const POLL_MS = 100
 const includesDescendants = (): boolean => session.value?.queues === null
 
 const toRequest = (
-  { filter, ids, total, asOf }: Selection,
+  { filter, ids, total, asOf }: Omit<Selection, 'total'> & Partial<Counted>,
   afterHook: string,
 ): Omit<OperationRequest, 'requestId'> => ({
   action: 'redrive',
   filter,
   ...(ids !== undefined && { ids }),
   asOf,
-  expect: total === null || total.isMore ? null : total.count,
+  expect: total === undefined || total.isMore ? null : total.count,
   overMs: 0,
   afterHook: afterHook as AfterHook,
 })
@@ -50,6 +49,10 @@ const Description = () => (
 
 /** `total` counts only the open dead letters. */
 export function confirmRedrive(selection: Selection): void {
+  withCount('redrive', selection, (counted) => openRedriveDialog({ ...selection, ...counted }))
+}
+
+function openRedriveDialog(selection: Selection & Counted): void {
   const { ids, total, noun = 'dead letters' } = selection
   const [afterHook, overMs] = [signal('reject'), signal('0')]
   openDialog({
@@ -62,13 +65,13 @@ export function confirmRedrive(selection: Selection): void {
         <SelectField label="Start the new jobs" choice={overMs} options={SPREAD_OPTIONS} />
       </>
     ),
-    label: `Redrive ${total === null ? 'all' : count(total)}`,
+    label: `Redrive ${count(total)}`,
     run: () => startOperation({ ...toRequest(selection, afterHook.value), overMs: Number(overMs.value) }),
   })
 }
 
-/** Asks first only if the user has something to decide or to know. */
-export async function redriveJob(detail: Job): Promise<void> {
+/** Unless `isAsked` is set, it asks first only if the user has something to decide or to know. */
+export async function redriveJob(detail: Job, isAsked: boolean): Promise<void> {
   const { job, explanation, children, hasTriggeredHook, hasRelatives, nowMs } = detail
   // The hook of a sub-job or a descendant needs the same decision, and only the server can find it.
   const mayHaveHook =
@@ -77,10 +80,10 @@ export async function redriveJob(detail: Job): Promise<void> {
     explanation.steps?.passedFailures !== undefined ||
     children.count > 0 ||
     (hasRelatives && explanation.steps !== undefined)
-  const selection = { filter: {}, ids: [job.id], total: null, asOf: nowMs }
+  const selection = { filter: {}, ids: [job.id], asOf: nowMs }
   const afterHook = signal('reject')
   const run = (): Promise<void> => runAndOpen(job.id, toRequest(selection, afterHook.value))
-  if (!mayHaveHook) return run()
+  if (!mayHaveHook && !isAsked) return run()
   openDialog({
     title: 'Redrive this job?',
     body: (
@@ -90,7 +93,7 @@ export async function redriveJob(detail: Job): Promise<void> {
         {explanation.steps?.afterFailure !== undefined && (
           <p role="alert">This job ran steps after its failure. Like a failure hook, they may have undone its work.</p>
         )}
-        <HookField choice={afterHook} />
+        {mayHaveHook && <HookField choice={afterHook} />}
       </>
     ),
     label: 'Redrive',
@@ -106,8 +109,10 @@ async function runAndOpen(id: JobId, request: Omit<OperationRequest, 'requestId'
   }
   const [error] = operation.errors
   if (error !== undefined) throw new Error(error.message)
-  const replay = operation.done === 1 ? (await fetchOnce<Job>(jobApiPath(id))).explanation.replayedAs : undefined
+  const replay = operation.state === 'done' ? (await fetchOnce<Job>(jobApiPath(id))).explanation.replayedAs : undefined
   if (replay === undefined) return navigate(jobPath(operation.id, 'operations'))
   navigate(jobPath(replay.id))
-  showToast('Job redriven. This is the new job; the original is unchanged.')
+  showToast(
+    `${operation.done === 0 ? 'The job was already redriven' : 'Job redriven'}. This is the new job; the original is unchanged.`,
+  )
 }

@@ -1,4 +1,5 @@
 /** Bulk actions for the selected rows, or for all jobs that match the filter. */
+import type { JobFilter } from '../../../admin/job-api.ts'
 import type { JobId, JobState } from '../../../core/job.ts'
 import { openCount } from '../../../core/replayed.ts'
 import { useShortcuts } from '../keys.ts'
@@ -24,9 +25,8 @@ export function Selection({ list }: { list: JobList }) {
   const selectedJobs = rows.value.filter(({ id }) => selected.value.has(id))
   const confirmAction = (action: Action): void => {
     const ids = eligibleIds(selectedJobs, action)
-    if (ids.length === 0) return
-    confirmOperation({
-      action,
+    if (ids.length === 0 || !isAllowed(action)) return
+    confirmOperation(action, {
       ids,
       filter: selectedJobs.every(({ state }) => state === 'completed') ? { states: ['completed'] } : {},
       total: { count: ids.length, isMore: false },
@@ -75,13 +75,18 @@ export function Selection({ list }: { list: JobList }) {
 const eligibleIds = (jobs: readonly { id: JobId; state: JobState }[], action: Action): readonly JobId[] =>
   jobs.filter(({ state }) => appliesTo(action, state)).map(({ id }) => id)
 
+/** "Run now" ends only a backoff or a start time, so the other waits get the actions of the state `waiting`. */
+function statesOf({ states = [], waitingFor }: JobFilter): readonly JobState[] {
+  if (waitingFor === undefined) return states
+  return waitingFor === 'backoff' || waitingFor === 'start_time' ? ['scheduled'] : ['waiting']
+}
+
 /**
  * Offered only if the user has filtered by state, so that an unfiltered list cannot replay completed jobs by accident.
  */
 export function AllMatchingMenu({ list }: { list: JobList }) {
   const response = list.latest.value
-  // A filter by wait offers only to cancel, like the state `waiting`. Running such jobs now would time out their waits.
-  const actions = actionsFor(response?.filter.states ?? (response?.filter.waitingFor ? ['waiting'] : []))
+  const actions = actionsFor(statesOf(response?.filter ?? {}))
   if (response === null || actions.length === 0 || (response.jobs.length === 0 && response.cursor === null)) return null
   const { nowMs: asOf, total, filter } = response
   // The results of a search by input can only be selected by ID.
@@ -105,7 +110,7 @@ export function AllMatchingMenu({ list }: { list: JobList }) {
         ...actions.map((action) => ({
           label: `${ACTION_LABELS[action].verb}…`,
           isDestructive: action === 'cancel' || action === 'remove',
-          run: () => confirmOperation({ action, filter, total, asOf }),
+          run: () => confirmOperation(action, { filter, total, asOf }),
         })),
       ]}
     />

@@ -1,4 +1,4 @@
-/** An accessible tab list. The left and right arrow keys switch tabs. */
+/** An accessible tab list. The left and right arrow keys switch tabs, and the URL names the open one. */
 
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
@@ -13,9 +13,14 @@ export interface Tab {
 const ARROW_DIRECTIONS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
 
 export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
-  const selected = useSignal<string | null>(null)
+  const selected = useSignal(new URLSearchParams(location.search).get('tab'))
   const { name: open, panel } = tabs.find(({ name }) => name === selected.value) ?? tabs[0] ?? {}
   const id = useId()
+  const select = (name: string): void => {
+    selected.value = name
+    // This is no navigation, so Back still leaves the page.
+    history.replaceState(history.state, '', `${location.pathname}?tab=${name}`)
+  }
   const onKeyDown = (event: KeyboardEvent): void => {
     const direction = ARROW_DIRECTIONS[event.key]
     if (direction === undefined) return
@@ -23,7 +28,7 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
     const openIndex = tabs.findIndex(({ name }) => name === open)
     const next = tabs[(openIndex + direction + tabs.length) % tabs.length]
     if (next === undefined) return
-    selected.value = next.name
+    select(next.name)
     document.getElementById(`${id}-${next.name}`)?.focus()
   }
   return (
@@ -38,7 +43,7 @@ export function Tabs({ label, tabs }: { label: string; tabs: readonly Tab[] }) {
             aria-selected={name === open}
             aria-controls={`${id}-panel`}
             tabIndex={name === open ? 0 : -1}
-            onClick={() => (selected.value = name)}
+            onClick={() => select(name)}
           >
             {text}
           </button>

@@ -8,7 +8,7 @@ import { type Column, None, RowLink, Table } from '../parts/table.tsx'
 import { rangeName, selectedHours, TimeRange } from '../parts/time-range.tsx'
 import { useResource } from '../requests.ts'
 import { type ScreenProps, typePath } from '../routes.ts'
-import { percentFailed } from './job-type.tsx'
+import { cancelledText, percentFailed } from './job-type.tsx'
 
 const EVERY_MS = 5_000
 /** A longer name would leave no room for the type. The type's page has the full name. */
@@ -27,7 +27,10 @@ export function JobTypesScreen({ query }: ScreenProps) {
         {({ types }) =>
           types.length === 0 ? (
             <Empty title="No finished attempts">
-              <p>A job type appears here once an attempt of it has finished in the selected time range.</p>
+              <p>
+                A job type appears here once an attempt of it has finished, or a job of it was cancelled, in the
+                selected time range.
+              </p>
             </Empty>
           ) : (
             <Table
@@ -72,6 +75,11 @@ const FIGURE_COLUMNS: readonly Column<JobTypeRow>[] = [
     head: 'Dead-lettered',
     isNumber: true,
     cell: ({ totals: { dead } }) => (dead > 0 ? compactNumber(dead) : <None />),
+  },
+  {
+    head: 'Cancelled',
+    isNumber: true,
+    cell: ({ totals }) => (totals.cancelled > 0 ? cancelledText(totals) : <None />),
   },
   { head: 'p95 duration', isNumber: true, cell: ({ runP95Ms }) => duration(runP95Ms) },
   { head: 'p95 queue latency', isNumber: true, cell: ({ waitP95Ms }) => duration(waitP95Ms) },

@@ -1,6 +1,7 @@
 /** The screens and dialogs that many visits do not need. They load together, on demand. */
 export { openShortcutsDialog } from '../frame/shortcuts-dialog.tsx'
 export { confirmAnswer } from '../job/approval-dialog.tsx'
+export { confirmBulk } from '../job/bulk-dialog.tsx'
 export { Preview } from '../job/input-preview.tsx'
 export { InputResults } from '../job/input-results.tsx'
 export { confirmRedrive, redriveJob } from '../job/redrive.tsx'
