@@ -1,5 +1,5 @@
 /** Answers what the next claim asks for: which queues, in which order, and how many jobs. */
-import type { ClaimPlan } from './collaborators.ts'
+import type { ClaimPlan, Turns } from './collaborators.ts'
 
 export interface ClaimSituation {
   /** What the worker's capacity allows. Starts beyond `freeSlots` are prefetched. */
@@ -22,16 +22,24 @@ export interface ClaimScope {
 }
 
 export function scopeOfClaim({ plan, freeSlots, candidates, wanted, burst }: ClaimSituation): ClaimScope {
-  const { starts, maxJobs = wanted, firstQueues = [], offset = 0 } = plan
+  const { starts, maxJobs = wanted, firstQueues = [], offset = 0, turns = null } = plan
   // The share doubles from the third claim on, because the woken peers need a round trip to join in.
   const share = burst === null ? wanted : Math.ceil(freeSlots / burst.workers) * 2 ** Math.max(0, burst.claims - 1)
   const isSharing = share < Math.min(wanted, freeSlots)
   const first = Math.floor(offset * candidates.length)
-  const keepsOrder = first === 0 && firstQueues.length === 0
+  const rotated = first === 0 ? candidates : [...candidates.slice(first), ...candidates.slice(0, first)]
+  const ordered = turns === null ? rotated : inTurn(rotated, turns)
   return {
-    queues: keepsOrder ? candidates : [...new Set([...firstQueues, ...candidates.slice(first), ...candidates])],
+    queues: firstQueues.length === 0 ? ordered : [...new Set([...firstQueues, ...ordered])],
     limit: Math.min(isSharing ? share : wanted, maxJobs),
     isPrefetching: plan.usesAllowance || (starts > freeSlots && !isSharing),
     isSharing,
   }
+}
+
+function inTurn(queues: readonly string[], { yieldMs, unaffected }: Turns): readonly string[] {
+  const byTurn = (a: string, b: string): number => (yieldMs.get(a) ?? 0) - (yieldMs.get(b) ?? 0)
+  const sorted = queues.filter((queue) => !unaffected.has(queue)).sort(byTurn)
+  let next = 0
+  return queues.map((queue) => (unaffected.has(queue) ? queue : (sorted[next++] ?? queue)))
 }

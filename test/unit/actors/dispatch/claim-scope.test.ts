@@ -21,6 +21,11 @@ describe('the scope of a claim', () => {
     expect(scope({ plan: { starts: 21 } })).toMatchObject({ limit: 21, isPrefetching: true })
   })
 
+  it('names a queue that yields after the unknown ones, and does not move the queue of an unaffected handler', () => {
+    const turns = { yieldMs: new Map([['a', 500]]), unaffected: new Set(['b']) }
+    expect(scope({ plan: { turns } }).queues).toEqual(['c', 'b', 'a'])
+  })
+
   it('names the queue of a reservation first, and continues at the offset', () => {
     expect(scope({ plan: { firstQueues: ['r'] }, offset: 0.5 }).queues).toEqual(['r', 'b', 'c', 'a'])
   })
