@@ -64,6 +64,7 @@ const OPTIONS = {
   blobs: { type: 'boolean' },
   warmup: { type: 'string' },
   quiet: { type: 'boolean' },
+  schema: { type: 'boolean' },
   concurrency: { type: 'string' },
   jobs: { type: 'string' },
   steps: { type: 'string' },
@@ -134,7 +135,7 @@ export function parse(options, args) {
   }
 }
 
-function checkEveryday({ store, scenario, mode, quiet, keep, retain, together, against, url }) {
+function checkEveryday({ store, scenario, mode, quiet, schema, keep, retain, together, against, url }) {
   if (retain !== undefined && mode !== 'warm') usage('--retain needs --mode warm')
   if (mode === 'warm' && store !== 'redis') usage('--mode warm needs --store redis')
   if (together && (!['idle', 'separate'].includes(mode) || (against ?? url) !== undefined))
@@ -142,7 +143,7 @@ function checkEveryday({ store, scenario, mode, quiet, keep, retain, together, a
   if (['everyday', 'cold-producer'].includes(scenario) && keep !== undefined)
     usage(`${scenario} uses the default retention, so it does not accept --keep`)
   if (scenario !== 'everyday') {
-    if ((mode ?? quiet) !== undefined) usage('--mode and --quiet need --scenario everyday')
+    if ((mode ?? quiet ?? schema) !== undefined) usage('--mode, --quiet and --schema need --scenario everyday')
     return
   }
   if (mode !== undefined && !MODES.includes(mode)) usage(`--mode must be one of ${among(MODES)}`)
@@ -231,7 +232,7 @@ export function runOptions(values, { defaults }, peer) {
   const { mode = 'backlog', quiet = false, isolation = 'thread', keep = '0' } = values
   const workloads = (values.workloads ?? 'idle,plain').split(',')
   const ofScenario = {
-    everyday: { mode, quiet },
+    everyday: { mode, quiet, ...(values.schema && { schema: true }) },
     compute: { isolation, ...(values.needs && { needs: true }), ...(values.blobs && { blobs: true }) },
     media: { isolation },
     fleet: { workloads, hasLeaseThreads: Number(values.workers ?? defaults.workers) <= LEASE_THREADS_MAX },

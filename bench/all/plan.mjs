@@ -69,6 +69,11 @@ export const PLAN = [
   row('redis/everyday/retain-6000', 'warm worker, last 6,000 jobs retained, with the archive', `--retain 6000 ${WARM}`),
   row('redis/everyday/backlog', 'backlog of 10,000, with the archive', `--jobs 10000 ${BULLMQ}`),
   row('redis/everyday/life', 'backlog of 5,000, from enqueue to archive', `--mode life --jobs 5000 ${BULLMQ}`),
+  row(
+    'redis/everyday/schema',
+    'backlog of 5,000 with a schema, from enqueue to archive',
+    `--mode life --jobs 5000 --schema ${BULLMQ}`,
+  ),
   row('redis/everyday/steady', STEADY, `--mode steady --seconds 10 ${BULLMQ}`, {
     label: `latency at ${STEADY}`,
     key: 'p50',

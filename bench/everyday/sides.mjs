@@ -5,13 +5,21 @@
 
 const QUEUE = 'orders'
 const LOG_LINE = 'checked'
+/** It checks little, so that the time of a schema library does not hide the cost of having a schema. */
+const ORDER_SCHEMA = {
+  '~standard': {
+    version: 1,
+    vendor: 'bench',
+    validate: (value) => (Array.isArray(value?.items) ? { value } : { issues: [{ message: 'expected an order' }] }),
+  },
+}
 
-async function holdfast({ scenario, url, concurrency, retain }) {
+async function holdfast({ scenario, url, concurrency, retain, schema }) {
   // No side prints to the console. The job's log line is still stored.
   if (scenario === 'everyday') process.env.HOLDFAST_LOG = 'silent'
   const { connect, defineJob, handle } = await import('../holdfast.mjs')
   const hf = await connect(url, retain && { retention: { completed: { count: retain } } })
-  const job = defineJob(QUEUE)
+  const job = defineJob(QUEUE, schema ? { input: ORDER_SCHEMA } : {})
   const reporter = (ctx) => () => {
     ctx.log.info(LOG_LINE)
     return ctx.progress(0.5)
