@@ -51,7 +51,7 @@ export class Snooze extends Error {
 }
 
 /**
- * Throw this from a handler when an external service rejects a call because of its rate limit. Holdfast pauses the job's
+ * Throw this from a handler when an external service is down or has reached its rate limit. Holdfast pauses the job's
  * concurrency key on all workers, and returns the job to its queue. The job does not fail and uses no attempt. The whole
  * queue is paused if the job has no key, if it is in a topic, or if `scope` is `'queue'`.
  *

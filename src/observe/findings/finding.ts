@@ -6,6 +6,8 @@
 const FREE_SPACE =
   'Delete finished jobs (holdfast purge QUEUE --state completed) and shorten their retention (keepCompleted), or add memory or disk space. On Redis, holdfast doctor shows what uses the memory.'
 
+export const OUTAGE_ADVICE = 'To keep jobs through the outage of a service, throw RateLimited in their handler.'
+
 export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   store_full: FREE_SPACE,
   store_nearly_full: FREE_SPACE,
@@ -56,7 +58,7 @@ export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
     'Check the bucket or folder and its permissions (holdfast doctor --blobs MODULE). Restore a missing blob, or cancel its job. Jobs continue without a restart.',
   growing: 'Add workers, or raise their concurrency or the limits of the queue.',
   wait_exceeded: 'Add workers, or raise the expected wait (holdfast limit QUEUE --expected-wait 1h).',
-  failing: 'List the errors (holdfast dlq), fix their cause, then redrive the jobs (holdfast redrive).',
+  failing: `List the errors (holdfast dlq), fix their cause, then redrive the jobs (holdfast redrive). ${OUTAGE_ADVICE}`,
   dead_letters: 'Fix the cause and redrive the jobs (holdfast redrive), or remove them.',
   machine_stuck:
     'Fix the cause, then redrive the dead letter. Until then, only another event can move the instance on.',

@@ -19,7 +19,7 @@ import type { ListedWorker } from '../../worker/worker-list.ts'
 import { formatDuration, formatNumber, listNames } from '../explain/wording.ts'
 import { exceededWait, isAboutWaiting, isWaitExpected } from './expected-wait.ts'
 import { type Attempts, attemptsIn, FAILING, isMild, recentMinutes, recentTotals } from './failure-level.ts'
-import { ADVICE, bySeverity, type Finding } from './finding.ts'
+import { ADVICE, bySeverity, type Finding, OUTAGE_ADVICE } from './finding.ts'
 import {
   describeLoading,
   describePaused,
@@ -316,8 +316,7 @@ export type ErrorSource = 'steps' | 'retries' | 'dead_letters' | 'retried'
 const FAILING_ADVICE: Readonly<Record<ErrorSource, string>> = {
   steps:
     'List the jobs (holdfast jobs --waiting-for backoff), and fix the cause of their error (holdfast explain). Then end the backoffs (holdfast retry --all --waiting-for backoff), and redrive any dead letters.',
-  retries:
-    'List the jobs (holdfast jobs --state retry_wait), and fix the cause of their error (holdfast explain). The jobs retry by themselves. Redrive any that become dead letters.',
+  retries: `List the jobs (holdfast jobs --state retry_wait), and fix the cause of their error (holdfast explain). The jobs retry by themselves. Redrive any that become dead letters. ${OUTAGE_ADVICE}`,
   dead_letters: ADVICE.failing,
   retried:
     "No failed job is waiting now. Find the errors under Top errors on the dashboard or in the workers' logs, and fix their cause.",
