@@ -3,7 +3,7 @@
  * `$bytes`). Times are epoch milliseconds on the store's clock, and every response includes that clock as `nowMs`.
  */
 
-import type { QueueMemory, QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
+import type { Pause, QueueMemory, QueuePolicy, QueueStats, QueueUsage } from '../backends/protocol/index.ts'
 import type { JobState } from '../core/job.ts'
 import type { KeyInfo } from '../definitions/key-policy.ts'
 import type { GroupInfo, StreamInfo } from '../definitions/stream.ts'
@@ -162,6 +162,8 @@ export interface LimitRow extends LimitUsage {
 export interface Queues extends ApiResponse, Pick<Overview, 'pendingChecks'> {
   /** The busiest keys of named limits. Absent if none is in use, or if the user may not view all queues. */
   readonly limits?: readonly LimitRow[]
+  /** The number of keys in use. Absent unless `limits` omits some of them. */
+  readonly limitCount?: Count
   /** Queues that need attention come first. */
   readonly queues: readonly QueueRow[]
   /** The overview's findings about queues, topics, workers and named limits. */
@@ -170,6 +172,8 @@ export interface Queues extends ApiResponse, Pick<Overview, 'pendingChecks'> {
 
 /** `GET queues/:queue` */
 export interface QueueDetail extends ApiResponse {
+  /** False if the name has no jobs, limits, workers or recent history. */
+  readonly exists: boolean
   readonly queue: QueueRow
   /** The overview's findings about this queue. */
   readonly verdicts: readonly Finding[]
@@ -197,7 +201,15 @@ export interface QueueUpdate {
   readonly requestId: string
   readonly paused?: boolean
   readonly reason?: string
+  /** When the pause ends. By default, it lasts until the queue is resumed. */
+  readonly until?: number
   readonly limits?: Readonly<Record<string, unknown>>
+}
+
+export interface QueueUpdateResult extends ApiResponse {
+  readonly outcome: 'done'
+  /** The pause that a resume has ended. Absent if there was none. */
+  readonly endedPause?: Pause
 }
 
 export interface KeyRow extends KeyInfo {
@@ -249,7 +261,11 @@ export interface Schedules extends ApiResponse {
 
 /** `GET topics`; `POST topics/:topic/fail-head` with `{ partition, id, reason, requestId }`. */
 export interface Topics extends ApiResponse {
-  readonly topics: readonly { readonly topic: string; readonly partitions: readonly PartitionInfo[] }[]
+  readonly topics: readonly {
+    readonly topic: string
+    readonly isPaused: boolean
+    readonly partitions: readonly PartitionInfo[]
+  }[]
   /** What the `scheduled` and `waiting` head jobs wait for, by job ID. */
   readonly waits: Readonly<Record<string, JobRow['waitingFor']>>
 }
@@ -261,6 +277,8 @@ export interface StreamGroupRow extends GroupInfo {
   readonly worst: number | null
   /** When the next unread event of that partition was published, or null if that was not queried. */
   readonly nextAt: number | null
+  /** Why the live consumers have stopped a partition, as of their last heartbeats. Absent if none has. */
+  readonly errors?: readonly string[]
 }
 
 /** `GET streams` */

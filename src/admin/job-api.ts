@@ -128,6 +128,8 @@ export interface Job extends ApiResponse {
   readonly hasTriggeredHook: boolean
   /** The step names of the `ctx.invoke` and `ctx.invokeMany` calls that have not ended. */
   readonly openCalls: readonly string[]
+  /** The key of `explanation.limit`. Absent if it has none, with `redact`, or if the user may not see inputs. */
+  readonly limitKey?: string
 }
 
 /** A state transition and how often it was taken. `from` is null for the enqueue. */

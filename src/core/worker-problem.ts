@@ -12,6 +12,7 @@ export interface WorkerProblem {
     | 'missing_key'
     | 'store_full'
     | 'loop_blocked'
+    | 'partition_stopped'
     | 'unhealthy'
   /** The affected job type. Absent if the problem affects the whole worker. */
   readonly type?: string
@@ -23,3 +24,14 @@ export interface WorkerProblem {
 
 export const describeProblem = ({ text, error }: WorkerProblem): string =>
   error === undefined ? text : `${text}: ${error.message}`
+
+const MESSAGE_CHARS = 300
+
+/** Keeps both ends of a long message, because the cause often follows a long path. */
+export function shortenProblem({ error, ...problem }: WorkerProblem): WorkerProblem {
+  if (error === undefined) return problem
+  const line = error.message.replace(/[\s\p{Cc}]+/gu, ' ')
+  const half = MESSAGE_CHARS / 2
+  const message = line.length <= MESSAGE_CHARS ? line : `${line.slice(0, half)}…${line.slice(1 - half)}`
+  return { ...problem, error: { code: error.code, message: message.replace(/\p{Cs}/gu, '') } }
+}

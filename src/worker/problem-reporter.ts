@@ -9,12 +9,11 @@ import type { MemberRecord } from '../actors/kernel/membership.ts'
 import type { WorkerService } from '../actors/worker-service.ts'
 import type { Heartbeat } from '../backends/protocol/index.ts'
 import { DEFAULTS } from '../core/options/config.ts'
-import type { WorkerProblem } from '../core/worker-problem.ts'
+import { shortenProblem, type WorkerProblem } from '../core/worker-problem.ts'
 import { limitBytes } from './usage-reporter.ts'
 import { formatSeconds, type WorkerHealth } from './worker-health.ts'
 
 const LIST_BYTES_MAX = 2_048
-const MESSAGE_CHARS = 300
 /** A load is slow after this time, or after twice the duration of the previous load if that is longer. */
 const SLOW_LOAD_MS = 60_000
 /** Twice the longest backoff. A worker retries only while a job waits, so an older failure may have been repaired. */
@@ -50,7 +49,7 @@ export class ProblemReporter implements WorkerService {
     this.#hasProblems = all.length > 0
     // One problem with many job types must not displace the other problems.
     const firstOfKind = all.filter((problem) => problem === all.find(({ kind }) => kind === problem.kind))
-    const problems = [...new Set([...firstOfKind, ...all])].map(shorten)
+    const problems = [...new Set([...firstOfKind, ...all])].map(shortenProblem)
     return this.#hasProblems ? { problems: limitBytes(problems, LIST_BYTES_MAX) } : {}
   }
 
@@ -98,13 +97,4 @@ export class ProblemReporter implements WorkerService {
     if (now - (this.#unhealthySince ?? now) >= DEFAULTS.heartbeatMs)
       yield { kind: 'unhealthy', text: 'fails its health check', error: { code: 'INVALID_STATE', message } }
   }
-}
-
-/** Keeps both ends of a long message, because the cause often follows a long path. */
-function shorten({ error, ...problem }: WorkerProblem): WorkerProblem {
-  if (error === undefined) return problem
-  const line = error.message.replace(/[\s\p{Cc}]+/gu, ' ')
-  const half = MESSAGE_CHARS / 2
-  const message = line.length <= MESSAGE_CHARS ? line : `${line.slice(0, half)}…${line.slice(1 - half)}`
-  return { ...problem, error: { code: error.code, message: message.replace(/\p{Cs}/gu, '') } }
 }

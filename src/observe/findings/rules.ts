@@ -3,6 +3,7 @@ import type { BlobError, QueueStats } from '../../backends/protocol/index.ts'
 import type { JobRecord } from '../../core/job.ts'
 import { mayRun } from '../../core/worker-handlers.ts'
 import { slotsFor } from '../../core/worker-usage.ts'
+import type { GroupInfo } from '../../definitions/stream.ts'
 import type { PartitionInfo } from '../../definitions/topic.ts'
 import type { ScheduleInfo } from '../../rules/schedules/schedule-info.ts'
 import type { ListedWorker } from '../../worker/worker-list.ts'
@@ -34,6 +35,8 @@ export function partitionHealth({ depth, head, owner }: Partition): PartitionHea
   if (!isOld) return 'healthy'
   return owner === null ? 'unassigned' : 'lagging'
 }
+
+export const hasStopped = ({ partitions }: GroupInfo): boolean => partitions.some(({ isStopped }) => isStopped)
 
 type Schedule = Pick<ScheduleInfo, 'isPaused' | 'nextAt'>
 

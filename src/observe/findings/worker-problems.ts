@@ -32,7 +32,8 @@ export function problemFindings(workers: readonly ListedWorker[]): readonly Find
   const groups = groupBy(reports, ({ problem }) => `${problem.kind} ${problem.type}`)
   const findings = [...groups.values()].flatMap((group): readonly Finding[] => {
     const problem = group[0]?.problem
-    if (problem === undefined || problem.kind === 'blob_error') return []
+    // These kinds have their own findings.
+    if (problem === undefined || problem.kind === 'blob_error' || problem.kind === 'partition_stopped') return []
     const level = levelOfProblem(problem)
     const [text, advice] = [describeProblem(problem), adviceForProblem(problem)]
     const found = { level, subject: subjectOf(group), text, advice }

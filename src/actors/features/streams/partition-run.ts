@@ -50,6 +50,8 @@ export interface PartitionEnvironment extends BatchEnvironment {
 }
 
 export class PartitionRun {
+  /** The failure at which the partition is stopped, or null while it runs. */
+  stoppedAt: BatchFailure | null = null
   lease: Lease | null = null
   /** Resolves when the last handler has finished and no further handler will start. */
   readonly idle: Promise<void>
@@ -359,8 +361,10 @@ export class PartitionRun {
     // Nothing runs here from now on, so the end of this process does not count against the partition.
     await this.storeCrashRecord(stoppedLease, { ...(this.inheritedRecord ?? NO_CRASHES), heldBy: null })
     this.inheritedRecord = null
+    this.stoppedAt = failure
     this.env.onStopped(failure)
     while (!this.shouldStop(stoppedLease)) await this.pause.wait(this.env.settings.leaseMs)
+    this.stoppedAt = null
   }
 
   private async release(): Promise<void> {

@@ -53,6 +53,9 @@ function showModal(dialog: HTMLDialogElement): () => void {
   }
 }
 
+/** Enter can submit a long form while its end is out of view. */
+const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' })
+
 /** `1,200` and `1 200` both confirm `1200`. */
 const withoutGaps = (text: string): string => text.replace(/[\s,]/g, '')
 
@@ -89,7 +92,7 @@ function OpenDialog({ options }: { options: DialogOptions }) {
         <div class="dialog-body">{body}</div>
         {confirmationText !== undefined && <TextField label={prompt} text={typedText} autocomplete="off" />}
         {errorMessage.value && (
-          <p class="error-text" role="alert">
+          <p ref={reveal} class="error-text" role="alert">
             {errorMessage.value}
           </p>
         )}

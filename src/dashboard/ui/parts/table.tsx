@@ -22,6 +22,8 @@ export interface Column<Row> {
   readonly isHeaderHidden?: boolean
   /** The column takes the remaining width and truncates longer content. */
   readonly isWide?: boolean
+  /** Long content continues on further lines instead of being truncated. */
+  readonly isWrapped?: boolean
 }
 
 export interface TableProps<Row> {
@@ -67,8 +69,8 @@ function openPath({ ctrlKey, metaKey }: MouseEvent, target: string): void {
   else navigate(target)
 }
 
-const columnClass = ({ isNumber, phone = 'below', isWide }: Column<never>): string =>
-  [isNumber && 'is-number', isWide && 'is-wide', `phone-${phone}`].filter(Boolean).join(' ')
+const columnClass = ({ isNumber, phone = 'below', isWide, isWrapped }: Column<never>): string =>
+  [isNumber && 'is-number', isWide && 'is-wide', isWrapped && 'is-wrapped', `phone-${phone}`].filter(Boolean).join(' ')
 
 /** The minimum height of a row. */
 const ROW_PX = 40

@@ -1,7 +1,7 @@
 /** A worker's status and slot usage, and the compact worker table on the queue screen. */
 import type { ListedWorker } from '../../../worker/worker-list.ts'
 import { formatAge, number } from './format.ts'
-import { Table } from './table.tsx'
+import { None, Table } from './table.tsx'
 
 export function WorkerState({
   worker: { isAlive, isStopping, isLoading, isPaused, lastBeatMs, problems },
@@ -16,12 +16,16 @@ export function WorkerState({
 /** A loading worker can have the id of its dead predecessor. */
 export const workerKey = ({ id, isLoading }: ListedWorker): string => (isLoading ? `${id} loading` : id)
 
-export const Slots = ({ worker }: { worker: Pick<ListedWorker, 'running' | 'concurrency'> }) => (
-  <span class="slots">
-    <progress value={worker.running} max={worker.concurrency} aria-label="Slots in use" />
-    {number(worker.running)} of {number(worker.concurrency)}
-  </span>
-)
+/** The last heartbeat of an unresponsive worker says nothing about its slots now. */
+export const Slots = ({ worker }: { worker: Pick<ListedWorker, 'running' | 'concurrency' | 'isAlive'> }) =>
+  worker.isAlive ? (
+    <span class="slots">
+      <progress value={worker.running} max={worker.concurrency} aria-label="Slots in use" />
+      {number(worker.running)} of {number(worker.concurrency)}
+    </span>
+  ) : (
+    <None />
+  )
 
 export const WorkerRows = ({ workers }: { workers: readonly ListedWorker[] }) => (
   <Table
