@@ -61,10 +61,10 @@ export interface RehearseOptions<Context = AppContext> {
   readonly checkpoints?: readonly object[] | { readonly steps: readonly object[] } | string | Unset
   /**
    * Runs the job again with a simulated crash after each checkpoint. `rehearse()` rejects as soon as the handler
-   * behaves differently than it did without crashes. It also rejects if a job without `workflow` catches the failure of
-   * a step that has no `retry`. Steps are called in both runs with the same `key`, and the handler gets the first run's
-   * results. If a result differs, the job is repeated up to 19 times to find out whether it is random. Lost state is
-   * detected only if it changes a deterministic result. Stub a step that depends on a module-level variable or a race.
+   * behaves differently than it did without crashes. Steps are called in both runs with the same `key`, and the handler
+   * gets the first run's results. If a result differs, the job is repeated up to 19 times to find out whether it is
+   * random. Lost state is detected only if it changes a deterministic result. Stub a step that depends on a module-level
+   * variable or a race.
    */
   readonly crash?: 'everywhere' | Unset
   /** Middleware, as in `connect`. Its `enqueue` hook also receives the rehearsed job, and `run` wraps every run. */

@@ -88,6 +88,7 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       it.each([
         ['starts an interrupted step only when it is awaited', 'loserIsInterrupted', ['card began', 'receipt', 'card']],
         ['starts no further step of a losing branch', 'loserGoesOn', ['cash', 'receipt']],
+        ['continues a losing branch when it is awaited', 'loserIsAwaitedAgain', ['cash', 'receipt', 'capture']],
       ])('%s', async (_, name, expected) => {
         const { finish, effects } = await start('plain', name)
         expect([(await finish())?.state, effects()]).toEqual(['completed', expected])
@@ -99,6 +100,7 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       ['missingAwait', "before 'mail' had finished"],
       ['failedUnseen', "'mail', which has failed"],
       ['subJob', "before 'mail' had finished"],
+      ['forEachAfterWait', "before 'mail' had finished"],
       ['plainTimer', "before 'mail' had finished"],
       ['inputsMoved', 'moved from index 1 to 0'],
       ['inputsFewer', "(3 of type 'render'"],
@@ -121,7 +123,14 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       expect(await finish((await hf.replay(id, { resume: true })).id)).toMatchObject({ dlqCode: 'BAD_STEP' })
     })
 
-    it.each(['leavesWait', 'leavesLoser', 'leavesSibling', 'inputsChanged'])('completes (%s)', async (name) => {
+    it.each([
+      'leavesWait',
+      'leavesLoser',
+      'leavesEarlierLoser',
+      'leavesSibling',
+      'leavesSiblingOfTimeout',
+      'inputsChanged',
+    ])('completes (%s)', async (name) => {
       const { finish } = await start('workflow', name)
       expect(await finish()).toMatchObject({ state: 'completed' })
     })

@@ -130,6 +130,23 @@ const handlers = {
     await authorized
     await step('receipt')
   },
+  async loserIsAwaitedAgain(ctx, { step }) {
+    const cash = step('cash')
+    const authorized = ctx.step('authorize', () => cash)
+    let card
+    const pay = () => {
+      card = (async () => {
+        await authorized
+        await step('capture')
+      })()
+      return card
+    }
+    await ctx.race([pay, () => cash])
+    card.catch(() => undefined)
+    await authorized
+    await step('receipt')
+    await card
+  },
 
   forEach(ctx, { note, isFirst }) {
     const mail = (name) =>
@@ -149,6 +166,10 @@ const handlers = {
   async subJob(ctx) {
     ctx.invoke('mail', 'mail', null, { queue: 'unserved' }).catch(() => undefined)
   },
+  async forEachAfterWait(ctx, { step }) {
+    await Promise.race([ctx.sleep('rest', '1h'), ctx.invoke('job', 'job', null, { queue: 'unserved' })])
+    for (const name of ['mail']) void (async () => await step(name))()
+  },
   plainTimer: (ctx) => Promise.race([ctx.step('mail', () => setTimeout(20)), Promise.resolve()]),
   async leavesWait(ctx) {
     void ctx.waitFor('stop', { timeout: '1d' })
@@ -157,6 +178,14 @@ const handlers = {
     Promise.race([hangs('slow'), step('fast'), ctx.invoke('job', 'job', null, { queue: 'unserved' })]),
   leavesSibling: (ctx, { hangs }) =>
     Promise.all([hangs('slow'), ctx.step('fails', () => Promise.reject(new PermanentError('no')))]).catch(() => null),
+  leavesEarlierLoser(ctx, { step }) {
+    const booking = (async () => void (await ctx.invoke('job', 'job', null, { queue: 'unserved' })))()
+    return ctx.race([() => booking, () => step('fast')])
+  },
+  leavesSiblingOfTimeout(ctx) {
+    const approve = async () => (await ctx.waitFor('approved', { timeout: '1d' })) ?? Promise.reject(new Error('late'))
+    return Promise.all([approve(), ctx.invoke('job', 'job', null, { queue: 'unserved' })]).catch(() => null)
+  },
 
   inputsMoved: fanningOut(['bob', 'cyd', 'dan']),
   inputsFewer: fanningOut(['ann', 'bob']),
