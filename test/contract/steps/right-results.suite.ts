@@ -129,6 +129,7 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       'leavesEarlierLoser',
       'leavesSibling',
       'leavesSiblingOfTimeout',
+      'forEachAfterCatch',
       'inputsChanged',
     ])('completes (%s)', async (name) => {
       const { finish } = await start('workflow', name)

@@ -178,6 +178,12 @@ const handlers = {
     Promise.race([hangs('slow'), step('fast'), ctx.invoke('job', 'job', null, { queue: 'unserved' })]),
   leavesSibling: (ctx, { hangs }) =>
     Promise.all([hangs('slow'), ctx.step('fails', () => Promise.reject(new PermanentError('no')))]).catch(() => null),
+  /** A rejection of the step would be an unhandled one, which fails the test run. */
+  async forEachAfterCatch(ctx, { hangs, step }) {
+    await ctx.step('fails', () => Promise.reject(new PermanentError('no'))).catch(() => null)
+    void (async () => await hangs('slow'))()
+    await step('done')
+  },
   leavesEarlierLoser(ctx, { step }) {
     const booking = (async () => void (await ctx.invoke('job', 'job', null, { queue: 'unserved' })))()
     return ctx.race([() => booking, () => step('fast')])
