@@ -90,7 +90,7 @@ export const enqueueCommand: Command = {
     if (inputArgument !== undefined && inputFlag !== undefined)
       throw new UsageError('pass the input either as an argument or with --input, not both')
     requireUtf8Arguments(context)
-    const rawValue = await readJson(context, json, 'JSON')
+    const rawValue = await readJson(context, json, 'JSON', '; for one job per line (JSON Lines), use --jsonl')
     const options = toOptions(flags)
     const enqueueJob = async (store: Holdfast) => {
       const withParents = await resolveOptions(context, store, type, options)

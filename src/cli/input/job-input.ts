@@ -2,6 +2,7 @@
  * Reads the input of a new job from an argument, standard input or a file. If the JSON is a whole job record of the
  * same type, as printed by `job ID --json`, the record's input is used.
  */
+import { isUtf8 } from 'node:buffer'
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { buffer } from 'node:stream/consumers'
@@ -21,13 +22,21 @@ export function requireUtf8Arguments({ words, flags }: CommandContext): void {
   )
 }
 
-/** `-` reads standard input and `@FILE` reads a file. Invalid JSON is reported before the store is opened. */
-export async function readJson({ warn }: CommandContext, argument: string, subject: string): Promise<unknown> {
+/**
+ * `-` reads standard input and `@FILE` reads a file. Invalid JSON is reported before the store is opened. `fileHint`
+ * ends the message of a syntax error in those two.
+ */
+export async function readJson(
+  { warn }: CommandContext,
+  argument: string,
+  subject: string,
+  fileHint?: string,
+): Promise<unknown> {
   const onBigInteger = (digits: string): void =>
     warn(`${digits} is stored as a bigint, because a number would lose precision`)
-  if (argument === '-') return parseJson(await readStandardInput(), 'standard input', onBigInteger)
+  if (argument === '-') return parseJson(await readStandardInput(), 'standard input', onBigInteger, fileHint)
   const path = argument.replace(/^@/, '')
-  if (path !== argument) return parseJson(await readTextFile(path), path, onBigInteger)
+  if (path !== argument) return parseJson(await readTextFile(path), path, onBigInteger, fileHint)
   try {
     return parseJson(argument, subject, onBigInteger)
   } catch (error) {
@@ -131,6 +140,14 @@ export function decodeText(bytes: Buffer, subject: string): string {
   const text = decodeUnicode(bytes)
   if (text !== null) return text
   throw new UsageError(
-    `${subject}: the text is neither UTF-8 nor UTF-16; save it as UTF-8, or convert it, for example with iconv -f latin1 -t utf-8`,
+    `${subject}, line ${firstInvalidLine(bytes)}: the text is neither UTF-8 nor UTF-16; save such lines as UTF-8, or unpack the file if it is compressed`,
   )
+}
+
+function firstInvalidLine(bytes: Buffer): number {
+  for (let line = 1, start = 0; ; line += 1) {
+    const end = bytes.indexOf('\n', start)
+    if (end === -1 || !isUtf8(bytes.subarray(start, end))) return line
+    start = end + 1
+  }
 }

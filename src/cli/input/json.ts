@@ -16,9 +16,10 @@ const MAY_NOT_FIT = /\d{16}/
 
 /**
  * Parses JSON and wraps integers that would lose precision as `$bigint`, which `revive` converts later. Calls `onBigInteger`
- * with the first such integer. Rejects any other number that would change, and duplicate keys.
+ * with the first such integer. Rejects any other number that would change, and duplicate keys. `hint` ends the
+ * message of a syntax error.
  */
-export function parseJson(text: string, subject: string, onBigInteger: (digits: string) => void): unknown {
+export function parseJson(text: string, subject: string, onBigInteger: (digits: string) => void, hint = ''): unknown {
   // Strip the byte order mark that Windows files can start with.
   const json = text.replace(/^\ufeff/, '')
   const { exceeded, changedNumber, duplicateKey } = scanJson(json, {
@@ -30,7 +31,7 @@ export function parseJson(text: string, subject: string, onBigInteger: (digits: 
     throw new UsageError(
       `${subject}: parsing it would take more than ${JSON_INPUT_BYTES_MAX} bytes of memory; store the data elsewhere and pass a reference`,
     )
-  const value = parseText(json, subject)
+  const value = parseText(json, subject, hint)
   if (duplicateKey !== null) throw new UsageError(`${subject}: ${duplicateKey}: ${DUPLICATE_KEY}`)
   if (changedNumber !== null)
     throw new UsageError([subject, changedNumber.path, describeChange(changedNumber.text)].filter(Boolean).join(': '))
@@ -45,12 +46,12 @@ export function parseJson(text: string, subject: string, onBigInteger: (digits: 
   return JSON.parse(exact)
 }
 
-function parseText(json: string, subject: string): unknown {
+function parseText(json: string, subject: string, hint: string): unknown {
   try {
     return JSON.parse(json)
   } catch (error) {
     throw new UsageError(
-      `${subject}: not valid JSON: ${error instanceof Error ? error.message : ''}${syntaxHint(json)}`,
+      `${subject}: not valid JSON: ${error instanceof Error ? error.message : ''}${syntaxHint(json)}${hint}`,
     )
   }
 }
@@ -61,7 +62,8 @@ const needsBigInt = (token: string): boolean =>
 
 function syntaxHint(json: string): string {
   if (json.trim() === '') return '; the input is empty'
-  if (/^[\p{L}\p{N}][^"{}[\]:]*$/u.test(json)) return `; a string needs its own quotes: '${JSON.stringify(json)}'`
+  if (/^[\p{L}\p{N}][^"{}[\]:]*$/u.test(json))
+    return `; convert CSV or another format to JSON, or quote a string: '${JSON.stringify(json.split(/[\r\n]/, 1)[0])}'`
   if (/^[{[]\s*'/.test(json)) return '; JSON needs double quotes'
   return /^'|^[{[]\s*[\p{L}_]/u.test(json)
     ? '; the shell may have removed the quotes: put the JSON in a file and pass @FILE'

@@ -121,6 +121,14 @@ describe('bad values', () => {
   it('rejects the path of a file as an input, and suggests @', () =>
     expectRejection(['enqueue', 'a', at('empty.mjs'), ...MEMORY], /not valid JSON; use @.*empty\.mjs to read the file/))
 
+  it.each([
+    ['users.jsonl', '{"id":1}\n{"id":2}\n', /not valid JSON.*use --jsonl/],
+    ['users.csv', 'name,email\nAda,ada@example.org\n', /convert CSV or another format to JSON.*'"name,email"'/],
+  ])('says how to enqueue %s', (name, content, message) => {
+    writeFileSync(at(name), content)
+    return expectRejection(['enqueue', 'a', `@${at(name)}`, ...MEMORY], message)
+  })
+
   it('rejects a file as the folder of the demo', () =>
     expectRejection(['demo', at('fine.mjs'), ...MEMORY], /expected a folder/))
 

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { connect } from 'holdfast'
 import { expect, it, onTestFinished } from 'vitest'
 import { cliOnFile, temporaryFolder } from '../../support/cli.ts'
@@ -37,6 +38,9 @@ it('stores nothing if any line is invalid', async () => {
     [`1\n\n${'['.repeat(200)}${']'.repeat(200)}`, 'line 3: input'],
     ['{\n"a":1\n}', 'line 1: expected a whole JSON value'],
     ['[{"a":1},{"a":2}]', 'the only line is an array'],
+    [Buffer.concat([Buffer.from('"Zoë"\n\n'), Buffer.from('"Müller"\n4', 'latin1')]), 'line 3: the text is neither'],
+    [gzipSync('1\n2'), 'unpack the file if it is compressed'],
+    ['name,email\nAda,ada@example.org', 'convert CSV or another format to JSON'],
     ['1\n2', 'share one key', '--key', 'a'],
     ['1\n2', 'not both', '--input', '3'],
   ] as const

@@ -103,7 +103,7 @@ describe('standard input', () => {
 
   it('is rejected in other encodings', () => {
     expect(() => decodeText(Buffer.from('"Müller"', 'latin1'), 'standard input')).toThrow(
-      /standard input: the text is neither UTF-8 nor UTF-16/,
+      /standard input, line 1: the text is neither UTF-8 nor UTF-16/,
     )
   })
 })
