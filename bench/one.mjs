@@ -12,6 +12,8 @@ import { installPeers } from './setup.mjs'
 import { extraRatios, intervalText, ratioOf, ratioOfRounds, sideSummary } from './summary.mjs'
 
 const START_GAP_MS = 1_000
+/** V8 is still compiling before this many jobs. */
+const WARM_UP_JOBS = 10_000
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const values = readOptions()
@@ -120,8 +122,14 @@ const sides = [
   ...(peer === null ? [] : [{ side: peer, results: theirs }]),
 ]
 
+async function warmUp(side) {
+  if (values.against !== undefined && !(options.jobs >= WARM_UP_JOBS))
+    await measure(side, { ...options, scenario: 'process', jobs: WARM_UP_JOBS, concurrency: 100, payloadBytes: 100 })
+  await measure(side, options)
+}
+
 async function runRound(order) {
-  if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of order) await measure(side, options)
+  if (scenario.defaults.warmUp !== false && !values.cold) for (const { side } of order) await warmUp(side)
   for (let run = 0; run < wantedRuns; run += 1) {
     for (const { side, results } of order) results.push(await measure(side, options))
   }

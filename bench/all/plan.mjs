@@ -65,8 +65,8 @@ export const PLAN = [
     key: 'finishedBytes',
     unit: 'bytes',
   }),
-  row('redis/everyday/retain-1000', 'warm worker, last 1,000 jobs retained, no archive', `--retain 1000 ${WARM}`),
-  row('redis/everyday/retain-6000', 'warm worker, last 6,000 jobs retained, with the archive', `--retain 6000 ${WARM}`),
+  row('redis/everyday/retain-1000', 'warm worker, last 1,000 jobs retained', `--retain 1000 ${WARM}`),
+  row('redis/everyday/retain-6000', 'warm worker, last 6,000 jobs retained', `--retain 6000 ${WARM}`),
   row('redis/everyday/backlog', 'backlog of 10,000, with the archive', `--jobs 10000 ${BULLMQ}`),
   row('redis/everyday/life', 'backlog of 5,000, from enqueue to archive', `--mode life --jobs 5000 ${BULLMQ}`),
   row(

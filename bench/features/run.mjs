@@ -22,7 +22,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const text = (value) => ({ type: 'string', default: value })
 const values = parse({
   store: text(Object.keys(STORE_NAMES).join()),
-  sizes: text('200,1000'),
+  sizes: text('100,500'),
   rows: text(''),
   against: { type: 'string' },
   cold: { type: 'boolean', default: false },

@@ -103,8 +103,7 @@ test.each([
   ['redis/cold-producer', 'Everyday jobs', 'startup time'],
   ['redis/everyday/low-rate', 'Everyday jobs', 'CPU time at low rates'],
   ['redis/everyday/life', 'Everyday jobs', "a new worker's CPU time for a backlog"],
-  ['redis/everyday/retain-1000', 'Everyday jobs', "a warm worker's CPU time without the archive"],
-  ['redis/everyday/retain-6000', 'Everyday jobs', "a warm worker's CPU time with the archive"],
+  ['redis/everyday/retain-6000', 'Everyday jobs', "a warm worker's CPU time with a short history"],
   ['redis/latency/network', 'Empty handlers', 'latency across a network'],
 ])('the row %s is listed under "%s", and the summary calls it "%s"', (id, table, subject) => {
   const files = filesOf({ [id]: reportOf(2, 1) }, root)
