@@ -1,6 +1,6 @@
 /** What the defaults of a redrive, a resume and a plain replay do with half-finished work. */
 // Guarantees: F22
-import { defineJob, type Holdfast, handle, inThread, PermanentError } from 'holdfast'
+import { defineJob, type Holdfast, handle, inThread, PermanentError, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { drain, FailedOrders } from '../../../support/order-recovery.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
@@ -108,6 +108,32 @@ export function safeResumeSuite({ harness }: SuiteContext): void {
     await drain(hf, { handlers })
     for (const message of [(await hf.explain(id))?.suggestedAction, (await hf.redrive(id)).errors[0]?.message])
       for (const name of ["hook 'alert'", "'charge', 'refund', 'apology'"]) expect(message).toContain(name)
+  })
+
+  it('does not retry a step whose refund was interrupted in every attempt', async () => {
+    const hf = await harness().connect()
+    const hasty = defineJob('hasty', { retry: retry.immediate(2) })
+    const effects = new Set<string>()
+    let isDown = true
+    const perform = (name: string) => () => {
+      if (name !== 'ship' || !isDown) effects.add(name)
+      if (isDown) throw new Error('no reply')
+    }
+    const handlers = [
+      handle(hasty, (_, ctx) =>
+        ctx.step('ship', perform('ship'), { retry: retry.none() }).catch(async (error) => {
+          await ctx.step('refund', perform('refund'))
+          throw error
+        }),
+      ),
+    ]
+    const { id } = await hf.enqueue(hasty, null)
+    await drain(hf, { handlers })
+    isDown = false
+    expect(await hf.redrive(id)).toMatchObject({ done: 1 })
+    await drain(hf, { handlers })
+    expect([...effects]).toEqual(['refund'])
+    expect((await hf.redrive(id)).errors[0]?.message).toContain("ran 'refund' after its failure")
   })
 
   it('fails a job that returns without its last step, until it gets afterHook', async () => {
