@@ -4,25 +4,17 @@
  */
 import type { ClaimedJob, StoredJob } from '../../backends/protocol/index.ts'
 import type { Clock } from '../../core/clock.ts'
-import type { JobId } from '../../core/job.ts'
 import { originOf } from '../../core/origin.ts'
 import type { WarnOnce } from '../../core/warnings.ts'
 import type { JobContract } from '../../definitions/job-definition.ts'
 import type { BackendActor } from '../kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../kernel/job-reads.ts'
-import { batched } from '../kernel/merger.ts'
 
-/** The batch is small because job records include their inputs. */
-const BATCH_SIZE = 20
 /** A producer repeats its mistake, so a busy worker finds it in a sample of each job type. */
 const SAMPLE = { jobs: 100, everyMs: 1_000 } as const
 
 export class DeduplicationCheck {
   readonly #samples = new Map<JobContract, { readonly until: number; jobsLeft: number }>()
-  readonly #read = batched(
-    async (ids: readonly JobId[]) => (await this.backend.ask('job.get', { ids, ...WITHOUT_VALUES })).jobs,
-    BATCH_SIZE,
-  )
 
   constructor(
     private readonly backend: BackendActor,
@@ -34,8 +26,8 @@ export class DeduplicationCheck {
     if (contract.unique === undefined && contract.debounce === undefined) return
     if (job.attempt > 1 || isExempt(job) || !this.#addToSample(contract)) return
     const option = contract.unique === undefined ? 'debounce' : 'unique'
-    this.#read([job.id]).then(
-      ([stored]) => {
+    this.backend.ask('job.get', { ids: [job.id], ...WITHOUT_VALUES }).then(
+      ({ jobs: [stored] }) => {
         if (stored == null || stored.replayOf !== null || hasKey(stored)) return
         this.warnOnce(
           { code: 'DEDUPLICATION_KEY_MISSING', job_id: job.id, type: job.type, option },

@@ -2,9 +2,7 @@
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
 import type { BackendActor } from './backend-actor.ts'
-
-/** The values in the reply to one batched read. */
-const REPLY_BYTES_MAX = 16 * 1024 * 1024
+import { REPLY_BYTES_MAX } from './shared-calls.ts'
 
 /** Add this to a `job.get` whose caller needs no input or output. */
 export const WITHOUT_VALUES = { valueBytesMax: 0 } as const

@@ -7,7 +7,6 @@
  * the other half is in flight.
  */
 import { isLockError } from '../../backends/backend.ts'
-import type { LockWait } from '../../backends/protocol/index.ts'
 import type { Timers } from '../../core/clock.ts'
 import { HoldfastError, isHoldfastError } from '../../core/errors.ts'
 import type { Deadline, Deadlines } from '../../core/time/deadlines.ts'
@@ -313,16 +312,4 @@ export function batched<Item, Result>(
     for (const batch of batchesOf(items, size)) results.push(...(await merger.send(batch)))
     return results
   }
-}
-
-/**
- * Like `batched`, for writes. If the merged call needs a locked row, each request is repeated alone, so that only one
- * that needs the row waits or fails. `loneWait` limits that wait.
- */
-export function batchedWrites<Item, Result>(
-  call: (items: readonly Item[], wait: LockWait) => Promise<readonly Result[]>,
-  loneWait: LockWait = {},
-): (items: readonly Item[]) => Promise<readonly Result[]> {
-  const merged = batched((items: readonly Item[]) => call(items, { lockWaitMs: LOCK_WAIT_MS.first }))
-  return (items) => merged(items).catch((error) => (isLockError(error) ? call(items, loneWait) : Promise.reject(error)))
 }

@@ -1,6 +1,6 @@
 /** Store reads that several actors share: the children of a job, job states, step checkpoints and the worker list. */
 
-import type { Reply, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
+import type { JobSteps, Reply, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState } from '../../core/job.ts'
@@ -52,18 +52,20 @@ export async function readStates(
  * Returns all checkpoints of a job, ordered by number. The list is empty if the job does not exist. It loads only the
  * blobs of unfinished calls, which describe their sub-jobs.
  */
-export async function readSteps(id: JobId, backend: BackendActor): Promise<readonly StoredCheckpoint[]> {
+export const readSteps = async (id: JobId, backend: BackendActor): Promise<readonly StoredCheckpoint[]> =>
+  (await readStepsAndSignals(id, backend)).steps
+
+export async function readStepsAndSignals(id: JobId, backend: BackendActor): Promise<Omit<JobSteps, 'more'>> {
   const steps: StoredCheckpoint[] = []
-  for (let more = true; more; ) {
+  for (;;) {
     const { jobs } = await backend.ask('job.steps', { queries: [{ id, after: steps.at(-1)?.number ?? 0 }] })
     const [page] = jobs
     for (const step of page?.steps ?? [])
       steps.push(
         isBlobRef(step.value) && headOf(step).outcome === 'open' ? await loadField(backend, step, 'value') : step,
       )
-    more = page?.more === true
+    if (page?.more !== true) return { steps, signals: page?.signals ?? [], signalCount: page?.signalCount ?? 0 }
   }
-  return steps
 }
 
 /**

@@ -3,6 +3,7 @@
  * writes checkpoints as part of its job updates. Stores treat them as opaque.
  */
 import type { Checkpoint, JobId, Payload } from '../../core/job.ts'
+import type { SharedReply, SharedRequest } from './shared-writes.ts'
 
 export type { Checkpoint } from '../../core/job.ts'
 
@@ -124,7 +125,7 @@ export interface StepProtocol {
     reply: Record<never, never>
   }
   'job.signal': {
-    request: { readonly signals: readonly NewSignal[] }
-    reply: { readonly outcomes: readonly SignalOutcome[] }
+    request: SharedRequest & { readonly signals: readonly NewSignal[] }
+    reply: SharedReply & { readonly outcomes: readonly SignalOutcome[] }
   }
 }

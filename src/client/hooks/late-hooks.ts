@@ -9,7 +9,6 @@
 import { crashLimit } from '../../actors/attempt/definition-defaults.ts'
 import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import type { ActorServices } from '../../actors/kernel/backend-actor.ts'
-import { batchedWrites } from '../../actors/kernel/merger.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
 import { isLastChance } from '../../backends/prefetch-rules.ts'
 import type { ClaimedJob, Dependency, ExpiredLease, StoredJob } from '../../backends/protocol/index.ts'
@@ -28,6 +27,7 @@ import {
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { isAuxiliaryJob } from '../../core/origin.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
+import { createDependencies } from '../dependencies/parents.ts'
 import type { HookTrigger } from './hook-trigger.ts'
 import {
   type DefinedJob,
@@ -57,12 +57,6 @@ const isAny: DefinitionFilter = () => true
 
 export class LateHooks implements TriggerHandler {
   readonly #context: LateHooksContext
-  /** Stores each late trigger together with `HOOK_TRIGGER`, and returns one job status per pair. */
-  readonly #register = batchedWrites(async (lateTriggers: readonly Dependency[], wait) => {
-    const dependencies = lateTriggers.flatMap((late) => [{ parent: late.parent, child: HOOK_TRIGGER }, late])
-    const { parents } = await this.#context.backend.ask('dependency.create', { dependencies, ...wait })
-    return parents.filter((_, index) => index % 2 === 1)
-  })
 
   constructor(context: LateHooksContext) {
     this.#context = context
@@ -214,7 +208,9 @@ export class LateHooks implements TriggerHandler {
 
   /** Returns the number of jobs that are unfinished. */
   async #attach(lateTriggers: readonly Dependency[]): Promise<number> {
-    const states = (await this.#register(lateTriggers)).map((status) => status?.state)
+    const dependencies = lateTriggers.flatMap((late) => [{ parent: late.parent, child: HOOK_TRIGGER }, late])
+    const parents = await createDependencies(dependencies, this.#context.backend)
+    const states = lateTriggers.map((_, index) => parents[2 * index + 1]?.state)
     const finished = lateTriggers.flatMap((trigger, index) => {
       const state = states[index]
       return state !== undefined && isTerminal(state) ? [{ ...trigger, state }] : []

@@ -2,8 +2,8 @@
  * Removes cancelled jobs from the waiting lists of named limits, so that the jobs behind them get earlier times. A
  * failure never fails the cancellation: the limit's own checks drop such entries later.
  */
-import { type LimitCalls, mergeItems } from '../../actors/attempt/limits/limit-calls.ts'
-import { type ReadHeads, readStoredWait } from '../../actors/attempt/limits/stored-wait.ts'
+import type { LimitCalls } from '../../actors/attempt/limits/limit-calls.ts'
+import { readStoredWait } from '../../actors/attempt/limits/stored-wait.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { LimitTicket, StoredJob } from '../../backends/protocol/index.ts'
@@ -23,16 +23,13 @@ const mayWait = (job: StoredJob | null): job is StoredJob =>
   (job?.state === 'scheduled' || job?.state === 'queued') && Boolean(job.leaseEpoch)
 
 export class CancelledWaiters {
-  readonly #readHeads: ReadHeads
   readonly #deferred: Waiter[] = []
   #deferrals = 0
 
   constructor(
     private readonly backend: BackendActor,
     private readonly limits: LimitCalls,
-  ) {
-    this.#readHeads = mergeItems(async (queries) => (await backend.ask('job.steps', { queries, headsOnly: true })).jobs)
-  }
+  ) {}
 
   /** Call this before the cancellation, which may delete the checkpoints. */
   async find(jobs: readonly (StoredJob | null)[]): Promise<readonly Waiter[]> {
@@ -71,7 +68,7 @@ export class CancelledWaiters {
   }
 
   async #read({ id: job, leaseEpoch }: StoredJob): Promise<readonly Waiter[]> {
-    const wait = await readStoredWait(this.#readHeads, job, leaseEpoch)
+    const wait = await readStoredWait(this.backend, job, leaseEpoch)
     return (wait?.limitTickets ?? []).map(([limitId, ticket]) => ({ job, limitId, ticket }))
   }
 }

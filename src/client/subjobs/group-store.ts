@@ -7,10 +7,10 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { LOCK_WAIT_MS } from '../../actors/kernel/lock-backoff.ts'
-import { batched, batchedWrites } from '../../actors/kernel/merger.ts'
-import { readSteps } from '../../actors/kernel/store-reads.ts'
+import { batched } from '../../actors/kernel/merger.ts'
+import { readStates, readSteps } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
-import type { Dependency, LockWait, NewSignal, ParentNotification, StoredJob } from '../../backends/protocol/index.ts'
+import type { LockWait, ParentNotification, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
@@ -33,70 +33,47 @@ export interface GroupStoreContext {
 }
 
 const BATCH_SIZE = 500
-/** The batch is small because job records include their inputs. */
-const RECORDS_BATCH_SIZE = 20
 
 /** The dependency resolver runs one trigger after another, so a trigger must not wait long for a locked job. */
 const BRIEF_WAIT = { lockWaitMs: LOCK_WAIT_MS.retry }
 
-/** Many small groups can be active at once, so their concurrent calls of each kind are merged into one store call. */
-const mergedCalls = (backend: BackendActor) => ({
-  readStates: batched(async (ids: readonly JobId[]) => {
-    const reply = await backend.ask('job.states', { ids })
-    return reply.states
-  }),
-  readWithHookTriggers: batched(async (ids: readonly JobId[]) => {
-    const reply = await backend.ask('job.get', { ids, ...WITHOUT_VALUES, childrenAfter: BEFORE_HOOK_TRIGGERS })
-    return reply.jobs
-  }, RECORDS_BATCH_SIZE),
-  sendSignals: batchedWrites(async (signals: readonly NewSignal[], wait) => {
-    const reply = await backend.ask('job.signal', { signals, whenFull: 'always', ...wait })
-    return reply.outcomes
-  }, BRIEF_WAIT),
-  createDependencies: batchedWrites(async (dependencies: readonly Dependency[], wait) => {
-    const reply = await backend.ask('dependency.create', { dependencies, ...wait })
-    return reply.parents
-  }),
-  notifyChildren: batched(async (notifications: readonly ParentNotification[]) => {
-    // `lostAfterMs` has no effect here, because no parent is reported as missing.
-    // A child that is skipped because it is locked starts at its next poll.
-    const reply = await backend.ask('dependency.notify', { notifications, lostAfterMs: 0, skipLocked: true })
-    return reply.outcomes
-  }),
-})
-
 export class GroupStore {
   readonly #context: GroupStoreContext
-  readonly #calls: ReturnType<typeof mergedCalls>
+  /** Many small groups can be active at once, so they share the calls that start sub-jobs. */
+  readonly #notifyChildren = batched(async (notifications: readonly ParentNotification[]) => {
+    // `lostAfterMs` has no effect here, because no parent is reported as missing.
+    // A child that is skipped because it is locked starts at its next poll.
+    const request = { notifications, lostAfterMs: 0, skipLocked: true } as const
+    return (await this.#context.backend.ask('dependency.notify', request)).outcomes
+  })
 
   constructor(context: GroupStoreContext) {
     this.#context = context
-    this.#calls = mergedCalls(context.backend)
   }
 
   /** The state of a job that does not exist is null. */
-  async states(ids: readonly JobId[]): Promise<States> {
-    const states = await this.#calls.readStates(ids)
-    return new Map(ids.map((id, index) => [id, states[index] ?? null]))
+  states(ids: readonly JobId[]): Promise<States> {
+    return readStates(ids, this.#context.backend)
   }
 
   /** Reads a job. Its `children` omit child jobs, and include the triggers of its failure hooks and its own group. */
   async withHookTriggers(id: JobId): Promise<StoredJob | null> {
-    const [job = null] = await this.#calls.readWithHookTriggers([id])
-    return job
+    const request = { ids: [id], ...WITHOUT_VALUES, childrenAfter: BEFORE_HOOK_TRIGGERS }
+    return (await this.#context.backend.ask('job.get', request)).jobs[0] ?? null
   }
 
   /** Adds the trigger that cleans up the group when its caller finishes. Returns false if it is too late for that. */
   async register(group: Group): Promise<boolean> {
     const dependency = { parent: group.caller, child: groupTrigger('caller', group) }
-    const [caller = null] = await this.#calls.createDependencies([dependency])
+    const [caller = null] = (await this.#context.backend.ask('dependency.create', { dependencies: [dependency] }))
+      .parents
     return caller !== null && !isTerminal(caller.state)
   }
 
   /** Starts sub-jobs beyond the group's concurrency limit. They wait for a placeholder parent, which this completes. */
   async start(group: Group, ids: readonly JobId[]): Promise<void> {
     const parent = groupTrigger('subjob', group)
-    await this.#calls.notifyChildren(ids.map((child) => ({ parent, child, parentOutcome: 'completed' })))
+    await this.#notifyChildren(ids.map((child) => ({ parent, child, parentOutcome: 'completed' })))
   }
 
   /** Sends the signal that the caller waits for. Returns false if the caller has no room for another signal. */
@@ -104,8 +81,8 @@ export class GroupStore {
     const name = groupSignal(group)
     // The store ignores a repeated key. The colon keeps this key apart from the application's keys.
     const signal = { id: group.caller, name, key: `:${name}`, value: encodeValue(failedId, 'value') }
-    const [outcome] = await this.#calls.sendSignals([signal])
-    return outcome !== 'full'
+    const request = { signals: [signal], whenFull: 'always', ...BRIEF_WAIT } as const
+    return (await this.#context.backend.ask('job.signal', request)).outcomes[0] !== 'full'
   }
 
   /** Returns true if a checkpoint of the caller confirms that all sub-jobs of the group are enqueued. */

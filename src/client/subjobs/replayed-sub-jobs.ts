@@ -17,8 +17,8 @@ interface Context {
   readonly warn: Warn
 }
 
-/** The batch is small because the replies include the results of steps. */
-const BATCH_SIZE = 20
+/** The batch is small because the replies include a page of step results for each job. */
+const BATCH_SIZE = 100
 
 /** The replays are already stored, so a failure must not make the application repeat them. */
 export async function markSubJobs(

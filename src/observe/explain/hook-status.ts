@@ -1,5 +1,6 @@
 /** Explains the link between a failed job and its hook job, in both directions. */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { BEFORE_HOOK_TRIGGERS, findDueHook, HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, hookNameFor } from '../../core/hooks.ts'
 import type { HookName, JobId, JobRecord, JobState } from '../../core/job.ts'
@@ -20,7 +21,11 @@ export interface HookStatus {
 export async function readHookStatus(job: StoredJob, backend: BackendActor): Promise<HookStatus | null> {
   if (hookNameFor(job.state) === null) return null
   // The triggers are read first, so that a hook job that is enqueued in between is not reported as deleted.
-  const { jobs } = await backend.ask('job.get', { ids: [job.id], childrenAfter: BEFORE_HOOK_TRIGGERS })
+  const { jobs } = await backend.ask('job.get', {
+    ids: [job.id],
+    ...WITHOUT_VALUES,
+    childrenAfter: BEFORE_HOOK_TRIGGERS,
+  })
   const triggerIds = jobs[0]?.children?.ids ?? []
   const due = findDueHook({ ...job, children: { ids: triggerIds } })
   if (due === null) return null

@@ -11,8 +11,12 @@ const handlers = [
   handle(part, (number) => 10 * number),
 ]
 
-const withUnreadableValues = <Reply>(reply: Reply): Reply =>
-  JSON.parse(JSON.stringify(reply), (key, value) => (key === 'value' ? 'not JSON' : value))
+/** Damages the checkpoints of the job at `index` in a reply to `job.steps`. */
+function withUnreadableValues<Reply>(reply: Reply, index: number): Reply {
+  const { jobs } = reply as { readonly jobs: readonly unknown[] }
+  const damaged = JSON.parse(JSON.stringify(jobs[index]), (key, value) => (key === 'value' ? 'not JSON' : value))
+  return { ...reply, jobs: jobs.with(index, damaged) }
+}
 
 const withoutCheckpoints = (key: string, value: unknown): unknown => (key === 'steps' ? undefined : value)
 
@@ -25,8 +29,9 @@ async function callerOnLosingStore(isLost: (type: string, request: string) => bo
       if (type === 'job.list' && faults.lists++ < faults.failingLists) return Promise.reject(new Error('no list'))
       const listMs = type === 'job.list' ? (faults.stallsMs.shift() ?? faults.listMs) : 0
       if (listMs > 0) return new Promise((resolve) => process.set(() => resolve(store.call(type, request)), listMs))
-      if (type === 'job.steps' && JSON.stringify(request).includes(`"${faults.unreadableId}"`))
-        return store.call(type, request).then((reply) => withUnreadableValues(reply))
+      const queries: readonly { readonly id: string }[] = type === 'job.steps' ? Object(request).queries : []
+      const unreadable = queries.findIndex(({ id }) => id === faults.unreadableId)
+      if (unreadable >= 0) return store.call(type, request).then((reply) => withUnreadableValues(reply, unreadable))
       if (!faults.isLosing || !isLost(type, JSON.stringify(request))) return store.call(type, request)
       // The other store does not know the lease.
       if (type === 'job.update') return store.call(type, JSON.parse(JSON.stringify(request), withoutCheckpoints))

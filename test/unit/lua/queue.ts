@@ -371,7 +371,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     ],
     job_expire: ['completed', ...everyId],
     job_idempotency_owner: ['key'],
-    job_inherit: ['n9', 2, 1, '', '{}\nj1', 3, '', '{}\nu', 'key', '"go"', 'j1'],
+    job_inherit: ['n9', 2, 1, 1, '', '{}\nj1', 3, '', '{}\nu', 'key', '"go"', 'j1'],
     job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
     job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest', '', '', ''],
     job_live_output: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
@@ -387,7 +387,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_signal: [9, ...everyId.flatMap((id) => [id, 'other key', '"go"', 'j1'])],
     job_states: everyId,
     signal_finished: ['r1', 'other key'],
-    signal_forward: ['r1', 'lane/n9', '1'],
+    signal_forward: ['1', 'r1', 'lane/n9'],
     signal_keep: ['1000', 'r1', 'kept', '"paid"', 'j1'],
     job_steps: [9, 1000, 0, ...everyId.flatMap((id) => [id, 0])],
     job_ack_and_claim: [

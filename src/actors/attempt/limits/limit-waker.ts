@@ -11,7 +11,7 @@ import { caughtCode } from '../../../core/telemetry.ts'
 import type { ActorServices } from '../../kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../kernel/job-reads.ts'
 import type { LimitWatch } from './limit-watch.ts'
-import { type ReadHeads, readStoredWait } from './stored-wait.ts'
+import { readStoredWait } from './stored-wait.ts'
 
 /** A job can be woken before the ack that suspends it. That ack has usually arrived after this time. */
 const ACK_MS = 200
@@ -67,9 +67,7 @@ export class LimitWaker {
   }
 
   async #promoteIfRefunded(waiter: Waiter): Promise<void> {
-    const readHeads: ReadHeads = async (query) =>
-      (await this.services.backend.ask('job.steps', { queries: [query], headsOnly: true })).jobs[0] ?? null
-    const wait = await readStoredWait(readHeads, waiter.job, waiter.ticket.epoch)
+    const wait = await readStoredWait(this.services.backend, waiter.job, waiter.ticket.epoch)
     if (wait?.hasRefundedGrants) await this.#promote([waiter])
   }
 

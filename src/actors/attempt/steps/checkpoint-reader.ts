@@ -1,6 +1,6 @@
 /**
  * Gives a worker's steps access to the store: it reads checkpoints, and provides the write and the lease check for
- * `ctx.transaction`. The reads that jobs request in one tick of the event loop share one call.
+ * `ctx.transaction`.
  */
 
 import { requireTransactions } from '../../../backends/capabilities.ts'
@@ -18,12 +18,6 @@ export interface StepsRead {
   readonly nowMs: number
 }
 
-interface PendingRead {
-  readonly query: StepQuery
-  readonly resolve: (read: StepsRead) => void
-  readonly reject: (error: unknown) => void
-}
-
 export interface CheckpointReaderOptions extends StepObserverOptions {
   readonly backend: BackendActor
   readonly timers: Timers
@@ -37,7 +31,6 @@ export class CheckpointReader {
   readonly observer: StepObserver
   readonly signalWatch: SignalWatch
   readonly #options: CheckpointReaderOptions
-  #pending: PendingRead[] = []
 
   constructor(options: CheckpointReaderOptions) {
     this.#options = options
@@ -64,23 +57,8 @@ export class CheckpointReader {
     return (await updateAlone(this.#options, { id, token, progress: null, lines: [], maxLogLines: 0 })) === 'applied'
   }
 
-  read(query: StepQuery): Promise<StepsRead> {
-    return new Promise((resolve, reject) => {
-      this.#pending.push({ query, resolve, reject })
-      if (this.#pending.length === 1) this.#options.timers.defer(() => this.#sendPendingReads())
-    })
-  }
-
-  #sendPendingReads(): void {
-    const pending = this.#pending
-    this.#pending = []
-    this.#options.backend.ask('job.steps', { queries: pending.map(({ query }) => query) }).then(
-      ({ jobs, nowMs }) => {
-        for (const [index, { resolve }] of pending.entries()) resolve({ jobSteps: jobs[index] ?? null, nowMs })
-      },
-      (error: unknown) => {
-        for (const { reject } of pending) reject(error)
-      },
-    )
+  async read(query: StepQuery): Promise<StepsRead> {
+    const { jobs, nowMs } = await this.#options.backend.ask('job.steps', { queries: [query] })
+    return { jobSteps: jobs[0] ?? null, nowMs }
   }
 }

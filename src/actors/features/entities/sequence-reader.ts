@@ -1,4 +1,4 @@
-/** Reads the jobs that decide the order of an entity's messages. Concurrent messages share the reads of states. */
+/** Reads the jobs that decide the order of an entity's messages. */
 
 import type { ClaimedJob, StoredJob } from '../../../backends/protocol/index.ts'
 import type { EntityMessage, JobId, JobState } from '../../../core/job.ts'
@@ -7,7 +7,7 @@ import { batchesOf } from '../../../core/values/chunks.ts'
 import { headOf } from '../../../rules/steps/checkpoint.ts'
 import type { BackendActor } from '../../kernel/backend-actor.ts'
 import { readInParts } from '../../kernel/job-reads.ts'
-import { batched } from '../../kernel/merger.ts'
+import { readStates } from '../../kernel/store-reads.ts'
 
 /** The parts of a message that never change. */
 export interface QueuedMessage {
@@ -28,13 +28,14 @@ export class SequenceReader {
 
   constructor(private readonly backend: BackendActor) {}
 
-  readonly #readStates = batched<JobId, JobState | null>(
-    async (ids) => (await this.backend.ask('job.states', { ids })).states,
-  )
+  async #readStates(ids: readonly JobId[]): Promise<readonly (JobState | null)[]> {
+    const states = await readStates(ids, this.backend)
+    return ids.map((id) => states.get(id) ?? null)
+  }
 
   /** Reads the states of jobs that a completion has enqueued. Null means that the job is deleted, not that it is late. */
   async states(queue: string, ids: readonly JobId[]): Promise<readonly (JobState | null)[]> {
-    const states = ids.length === 0 ? [] : await this.#readStates(ids)
+    const states = await this.#readStates(ids)
     if (!states.includes(null)) return states
     await this.backend.ask('effects.deliver', { queue })
     return this.#readStates(ids)

@@ -3,6 +3,7 @@
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState } from '../../../core/job.ts'
 import { CancelCode, Flag, PromoteCode, RemoveCode, Source } from '../../../lua/key-map/codes.ts'
+import type { SharedReply } from '../../protocol/index.ts'
 import {
   type CancelOutcome,
   DEFERRED_TYPES_MAX,
@@ -51,16 +52,34 @@ export function unlessCorrupt<T extends string>(outcome: T | 'damaged', id: JobI
   })
 }
 
+/** Collects the damaged jobs of a shared request. In any other request, such a job fails the call. */
+export class DamagedJobs {
+  readonly #ids: JobId[] = []
+
+  constructor(private readonly isShared = false) {}
+
+  check<T extends string>(outcome: T | 'damaged', id: JobId): T | 'not_found' {
+    if (outcome !== 'damaged' || !this.isShared) return unlessCorrupt(outcome, id)
+    this.#ids.push(id)
+    return 'not_found'
+  }
+
+  get reply(): SharedReply {
+    return this.#ids.length === 0 ? {} : { skippedIds: this.#ids }
+  }
+}
+
 /** Calls `onReady` if a cancellation freed a concurrency slot, topic partition or debounce key for another job. */
 export async function cancel(
   session: RedisSession,
-  { ids, force, retentionMs, dead }: Request<'job.cancel'>,
+  { ids, force, retentionMs, dead, isShared }: Request<'job.cancel'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.cancel'>> {
   const outcomes: CancelOutcome[] = ids.map(() => 'not_found')
   // `1=CODE` makes `job_cancel.lua` dead-letter the jobs by force, with that error code.
   const mode = dead === undefined ? (force ? Flag.ON : Flag.OFF) : `1=${dead.code}`
   const cancelArguments = [mode, retentionMs ?? '', JSON.stringify(dead ?? FORCE_CANCEL_FAILURE)]
+  const damaged = new DamagedJobs(isShared)
   let isRetainedByOwner = false
   for (const { queue, chunk, idsInQueue } of moveBatches(ids)) {
     const letters = textOf(
@@ -71,18 +90,24 @@ export async function cancel(
     isRetainedByOwner ||= hasRetained
     if (((force || session.isTopic(queue)) && hasCancelled) || hasReleased(letters)) onReady(queue)
     for (const [position, { item, index }] of chunk.entries())
-      outcomes[index] = unlessCorrupt(decodeLetter(CANCEL_OUTCOMES, letters[position]), item)
+      outcomes[index] = damaged.check(decodeLetter(CANCEL_OUTCOMES, letters[position]), item)
   }
-  return { outcomes, ...(isRetainedByOwner && { isRetainedByOwner }), ...session.dependencyQueues.takeFinished() }
+  return {
+    outcomes,
+    ...damaged.reply,
+    ...(isRetainedByOwner && { isRetainedByOwner }),
+    ...session.dependencyQueues.takeFinished(),
+  }
 }
 
 /** Calls `onReady` for each queue that now has a runnable job. */
 export async function promote(
   session: RedisSession,
-  { ids, keepsWaits, releasedBy, delayedBy }: Request<'job.promote'>,
+  { ids, keepsWaits, releasedBy, delayedBy, isShared }: Request<'job.promote'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.promote'>> {
   const outcomes: PromoteOutcome[] = ids.map(() => 'not_found')
+  const damaged = new DamagedJobs(isShared)
   for (const { queue, chunk, idsInQueue } of moveBatches(ids)) {
     const jobs = releasedBy ? chunk.map(({ index }, at) => `${idsInQueue[at]}\n${releasedBy[index]}`) : idsInQueue
     const args = [
@@ -93,9 +118,9 @@ export async function promote(
     const letters = textOf(await session.runOnJobs('job_promote', queue, args, hasMissing))
     if (letters.includes(PromoteCode.PROMOTED)) onReady(queue)
     for (const [position, { item, index }] of chunk.entries())
-      outcomes[index] = unlessCorrupt(decodeLetter(PROMOTE_OUTCOMES, letters[position]), item)
+      outcomes[index] = damaged.check(decodeLetter(PROMOTE_OUTCOMES, letters[position]), item)
   }
-  return { outcomes }
+  return { outcomes, ...damaged.reply }
 }
 
 export async function expire(

@@ -13,6 +13,7 @@ import {
   LAST_CHECKPOINT,
   type NewSignal,
   outcomeWhenFinished,
+  type ReplayLink,
   type Reply,
   type Request,
   SIGNALS_MAX,
@@ -23,7 +24,7 @@ import {
 import type { QueueContext } from '../archive/buckets.ts'
 import { firstPage, seriesOf, withArchived } from '../archive/lookup.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { unlessCorrupt } from '../jobs/control.ts'
+import { DamagedJobs, unlessCorrupt } from '../jobs/control.ts'
 import { type EnqueueContext, enqueue } from '../jobs/enqueue.ts'
 import { parseJson } from '../jobs/record.ts'
 import { states, stepArguments, stepBytes } from '../jobs/update.ts'
@@ -38,7 +39,7 @@ import {
   storedValue,
   textOf,
 } from '../reply.ts'
-import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession, splitJobId } from '../session.ts'
+import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { valueArgument } from '../value-argument.ts'
 
 export async function steps(
@@ -132,23 +133,24 @@ const SIGNAL_OUTCOMES: Readonly<Record<string, Extract<SignalOutcome, string> | 
  */
 export async function signal(
   session: RedisSession,
-  { signals }: Request<'job.signal'>,
+  { signals, isShared }: Request<'job.signal'>,
   onReady: (queue: string) => void,
 ): Promise<Reply<'job.signal'>> {
   const outcomes: SignalOutcome[] = signals.map(() => 'not_found')
+  const damaged = new DamagedJobs(isShared)
   for (const { queue, items } of groupByQueue(signals, ({ id }) => id)) {
     for (const chunk of chunksOf(items, BATCH.moves, ({ item }) => item.value.length)) {
       const args = chunk.flatMap(({ item, idInQueue }) => [idInQueue, ...signalArguments(item)])
       const letters = textOf(await session.runOnJobs('job_signal', queue, [SIGNALS_MAX, ...args], hasMissing))
       if (letters.includes(SignalCode.WOKE_JOB)) onReady(queue)
       for (const [position, { item, idInQueue, index }] of chunk.entries()) {
-        const outcome = unlessCorrupt(decodeLetter(SIGNAL_OUTCOMES, letters[position]), item.id)
+        const outcome = damaged.check(decodeLetter(SIGNAL_OUTCOMES, letters[position]), item.id)
         outcomes[index] =
           outcome === 'already_terminal' ? await signalFinished(session, { queue, idInQueue }, item, onReady) : outcome
       }
     }
   }
-  return { outcomes }
+  return { outcomes, ...damaged.reply }
 }
 
 const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly RedisArgument[] => [
@@ -199,7 +201,7 @@ export async function linkReplays(
   session: RedisSession,
   { links }: Request<'job.linkReplays'>,
 ): Promise<Reply<'job.linkReplays'>> {
-  await Promise.all(links.map(({ source, replay }) => listUnderSource(session, { id: replay, replayOf: source }, 2)))
+  await listUnderSources(session, links, 2)
   return {}
 }
 
@@ -219,7 +221,7 @@ async function signalFinished(
   for (const { queue, items } of groupByQueue(listOf(pending).map(textOf), (id) => id))
     for (const { item: id, idInQueue } of items) {
       const copy = inheritedSignal({ ...sent, number: numberOf(number) })
-      const isEnqueued = (await session.run('job_inherit', queue, [idInQueue, 0, ...signalArguments(copy)])) === 0
+      const isEnqueued = (await session.run('job_inherit', queue, [idInQueue, 0, 1, ...signalArguments(copy)])) === 0
       if (isEnqueued) await signal(session, { signals: [{ ...copy, id, keepIf: sent.keepIf }] }, onReady)
     }
   return unlessCorrupt(decodeLetter(SIGNAL_OUTCOMES, textOf(code)), sent.id)
@@ -242,44 +244,91 @@ export async function enqueueWithSteps(
   )
   for (const queue of new Set(entries.map((entry) => entry.queue)))
     if (!(await session.detectTopic(queue))) await registry.register(queue)
-  await Promise.all(entries.map((entry) => inherit(session, entry, entry.item)))
+  await inherit(session, entries.flatMap(inheritedParts))
+  const linked = entries.filter(({ item }) => item.replayOf !== null)
+  // From here on, the sender of a signal passes it to the replay.
+  const signalCounts = await listUnderSources(session, linked.map(linkOf), 1)
+  const outdated = linked.filter(({ item }, at) => (signalCounts[at] ?? -1) > (item.signalsSeen ?? Infinity))
+  await inherit(session, (await Promise.all(outdated.map((entry) => lateSignalParts(session, entry)))).flat())
   const reply = await enqueue(context, request)
   // A failure here must not hide the enqueue's result. Maintenance deletes unused checkpoints, and an unconfirmed
   // replay counts for as long as it is stored.
-  await Promise.allSettled(
-    entries.map(async ({ queue, idInQueue, index, item }) => {
-      const outcome = reply.results[index]?.outcome
-      if (outcome === 'created') await listUnderSource(session, item, 2)
-      // Another bulk replay may pass the rate limit with the same id, and needs the checkpoints that it has stored.
-      else if (outcome !== 'refused') await session.run('job_inherit', queue, [idInQueue, 0])
-    }),
-  )
+  const outcomeOf = ({ index }: ReplayEntry) => reply.results[index]?.outcome
+  // Another bulk replay may pass the rate limit with the same id, and needs the checkpoints that it has stored.
+  const unused = entries.filter((entry) => outcomeOf(entry) !== 'created' && outcomeOf(entry) !== 'refused')
+  await Promise.allSettled([
+    listUnderSources(session, linked.filter((entry) => outcomeOf(entry) === 'created').map(linkOf), 2),
+    ...unused.map(({ queue, idInQueue }) => session.run('job_inherit', queue, [idInQueue, 0, 0])),
+  ])
   return reply
 }
 
-async function inherit(session: RedisSession, { queue, idInQueue }: JobAddress, replay: JobDefinition): Promise<void> {
-  const addSignals = async (signals: JobDefinition['signals'] = []): Promise<void> => {
-    for (const chunk of chunksOf(signals, BATCH.moves, ({ value }) => value.length))
-      await session.run('job_inherit', queue, [idInQueue, 0, ...chunk.flatMap(signalArguments)])
-  }
-  for (const chunk of chunksOf(replay.steps ?? [], STEPS_PAGE, stepBytes))
-    await session.run('job_inherit', queue, [idInQueue, chunk.length, ...chunk.flatMap(stepArguments)])
-  await addSignals(replay.signals)
-  // From here on, the sender of a signal passes it to the replay.
-  const signalCount = await listUnderSource(session, replay, 1)
-  if (replay.replayOf === null || signalCount <= (replay.signalsSeen ?? Infinity)) return
-  const [source] = (await steps(session, { queries: [{ id: replay.replayOf, after: LAST_CHECKPOINT }] })).jobs
-  await addSignals(signalsAfter(replay.signalsSeen, source?.signals))
+interface ReplayEntry extends JobAddress {
+  readonly item: JobDefinition
+  readonly index: number
 }
 
-/** Returns the signal count of the source, or -1 if there is no source. */
-async function listUnderSource(
+const linkOf = ({ item }: ReplayEntry): ReplayLink => ({ source: item.replayOf ?? '', replay: item.id })
+
+/** Some checkpoints or signals of one replay, as arguments of `job_inherit.lua`. */
+interface InheritedPart {
+  readonly id: JobId
+  readonly args: readonly RedisArgument[]
+  readonly count: number
+  readonly bytes: number
+}
+
+const signalBytes = ({ value }: Omit<NewSignal, 'id'>): number => value.length
+
+function inheritedParts(entry: ReplayEntry): readonly InheritedPart[] {
+  const { id, steps = [], signals } = entry.item
+  const stepParts = chunksOf(steps, STEPS_PAGE, stepBytes).map((chunk) => ({
+    id,
+    args: [entry.idInQueue, chunk.length, 0, ...chunk.flatMap(stepArguments)],
+    count: chunk.length,
+    bytes: chunk.reduce((sum, step) => sum + stepBytes(step), 0),
+  }))
+  return [...stepParts, ...signalParts(entry, signals)]
+}
+
+const signalParts = (entry: ReplayEntry, signals: JobDefinition['signals'] = []): readonly InheritedPart[] =>
+  chunksOf(signals, BATCH.moves, signalBytes).map((chunk) => ({
+    id: entry.item.id,
+    args: [entry.idInQueue, 0, chunk.length, ...chunk.flatMap(signalArguments)],
+    count: chunk.length,
+    bytes: chunk.reduce((sum, each) => sum + signalBytes(each), 0),
+  }))
+
+/** Copies the signals that the source has kept since the replay was prepared. */
+async function lateSignalParts(session: RedisSession, entry: ReplayEntry): Promise<readonly InheritedPart[]> {
+  const [source] = (await steps(session, { queries: [{ id: linkOf(entry).source, after: LAST_CHECKPOINT }] })).jobs
+  return signalParts(entry, signalsAfter(entry.item.signalsSeen, source?.signals))
+}
+
+/** The calls of a queue are sequential, because the parts of one replay must keep their order. */
+async function inherit(session: RedisSession, parts: readonly InheritedPart[]): Promise<void> {
+  const sizeOf = ({ count, bytes }: InheritedPart): number => Math.max(bytes, (count * BATCH.bytes) / STEPS_PAGE)
+  const calls = groupByQueue(parts, ({ id }) => id).map(async ({ queue, items }) => {
+    for (const chunk of chunksOf(items, BATCH.updates, ({ item }) => sizeOf(item)))
+      await session.run(
+        'job_inherit',
+        queue,
+        chunk.flatMap(({ item }) => item.args),
+      )
+  })
+  await Promise.all(calls)
+}
+
+/** Returns the signal count of each source, or -1 if it does not exist. */
+function listUnderSources(
   session: RedisSession,
-  { id, replayOf }: Pick<JobDefinition, 'id' | 'replayOf'>,
+  links: readonly ReplayLink[],
   times: 1 | 2,
-): Promise<number> {
-  const source = replayOf === null ? null : splitJobId(replayOf)
-  if (source === null) return -1
-  const args = [source.idInQueue, id, times]
-  return numberOf(await session.runOnJobs('signal_forward', source.queue, args, (reply) => reply === -1))
+): Promise<readonly number[]> {
+  const batching = { idOf: ({ source }: ReplayLink) => source, maxItems: BATCH.moves, fallback: -1 }
+  return mapInBatches(links, batching, async (queue, chunk) => {
+    const args = [times, ...chunk.flatMap(({ item, idInQueue }) => [idInQueue, item.replay])]
+    const reply = await session.runOnJobs('signal_forward', queue, args, (counts) => listOf(counts).includes(-1))
+    return listOf(reply).map(numberOf)
+  })
 }

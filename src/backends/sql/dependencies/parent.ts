@@ -77,10 +77,11 @@ export const finishUnrelated = (finishes: readonly JobFinish[]): Plan<Written> =
   )
 
 /** Returns whether each finish was applied, and the parents whose children the caller must still notify. */
-export function* finishJobs(finishes: readonly JobFinish[]): Plan<FinishResult> {
+export function* finishJobs(finishes: readonly JobFinish[], commitsOnce = false): Plan<FinishResult> {
   const firstWrite = yield* finishUnrelated(finishes)
   const skipped = unwrittenItems(finishes, firstWrite)
-  if (skipped.length === 0) return { ...firstWrite, finishedParents: [] }
+  if (skipped.length === 0 || (commitsOnce && skipped.length < finishes.length))
+    return { ...firstWrite, finishedParents: [] }
   const related = yield* finishInTransaction(skipped)
   const unfinished = new Set(unwrittenItems(skipped, related))
   return { ...related, now: firstWrite.now, written: finishes.map((jobFinish) => !unfinished.has(jobFinish)) }

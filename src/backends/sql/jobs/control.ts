@@ -14,17 +14,18 @@ import { type FoundRow, readState } from './row.ts'
 /** How often an operation starts over because a job changed between the read and the write. */
 export const CONFLICT_RETRIES_MAX = 10
 
-export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
+export function* cancel({ ids, ...request }: Request<'job.cancel'>): Plan<Reply<'job.cancel'>> {
+  const { force, retentionMs, dead, isShared = false } = request
   const outcomes = new Map<JobId, CancelOutcome>()
   const parents: FinishedParent[] = []
   const deletedIds = new Set<JobId>()
   let pendingIds: readonly JobId[] = [...new Set(ids)]
-  for (let tries = 0; tries < CONFLICT_RETRIES_MAX && pendingIds.length > 0; tries += 1) {
-    for (const [id, outcome] of yield* cancelOnce(pendingIds, { force, retentionMs, dead, parents, deletedIds }))
-      outcomes.set(id, outcome)
+  const options = { force, retentionMs, dead, isShared, parents, deletedIds }
+  for (let tries = 0; tries < (isShared ? 1 : CONFLICT_RETRIES_MAX) && pendingIds.length > 0; tries += 1) {
+    for (const [id, outcome] of yield* cancelOnce(pendingIds, options)) outcomes.set(id, outcome)
     pendingIds = pendingIds.filter((id) => !outcomes.has(id))
   }
-  if (pendingIds.length > 0) throw concurrentChangeError(pendingIds.length, 'cancelled')
+  if (pendingIds.length > 0 && !isShared) throw concurrentChangeError(pendingIds.length, 'cancelled')
   const reportedIds = new Set<JobId>()
   const isRetained = (id: JobId): boolean => outcomes.get(id) === 'cancelled' && !deletedIds.has(id)
   const isRetainedByOwner = dead === undefined && retentionMs === 0 && ids.some(isRetained)
@@ -36,6 +37,7 @@ export function* cancel({ ids, force, retentionMs, dead }: Request<'job.cancel'>
       reportedIds.add(id)
       return outcome
     }),
+    ...(pendingIds.length > 0 && { skippedIds: pendingIds }),
     ...(isRetainedByOwner && { isRetainedByOwner }),
     ...finishedParentsField(parents),
   }
@@ -52,6 +54,8 @@ interface CancelOptions {
   readonly retentionMs: number | null
   /** If set, the job is dead-lettered with this failure instead of being cancelled. */
   readonly dead: Failure | undefined
+  /** Stops after the first commit that changes a job, because a later one could fail on a lock. */
+  readonly isShared: boolean
   /** Collects the parents that finish during this call. */
   readonly parents: FinishedParent[]
   /** Collects the jobs that are not retained. */
@@ -77,7 +81,8 @@ function* cancelOnce(ids: readonly JobId[], options: CancelOptions): Plan<Readon
   }
   const requested = yield* write('cancel_request', byId(runningIds))
   for (const id of writtenItems(runningIds, requested)) outcomes.set(id, 'requested')
-  const finished = yield* finishJobs(finishes)
+  if (options.isShared && requested.written.includes(true)) return outcomes
+  const finished = yield* finishJobs(finishes, options.isShared)
   options.parents.push(...finished.finishedParents)
   for (const { id, retentionMs } of writtenItems(finishes, finished)) {
     outcomes.set(id, 'cancelled')

@@ -69,15 +69,17 @@ export const replayIdsIn = (rows: readonly KeyRow[] = []): readonly JobId[] => [
  * A transaction for several jobs skips those that are locked, and only a transaction for a single job waits. A locked
  * job therefore delays no other job, and signals cannot deadlock with a batch of acks.
  */
-export function* signal({ signals }: Request<'job.signal'>): Plan<Reply<'job.signal'>> {
+export function* signal({ signals, isShared }: Request<'job.signal'>): Plan<Reply<'job.signal'>> {
   const all = signals.map((each): Delivery => ({ ...each, digest: digestKey(each.key) }))
   let pending = all
   for (let isAlone = false; pending.length > 0; isAlone = !isAlone) {
     const batch = isAlone ? pending.filter(({ id }) => id === pending[0]?.id) : pending
     for (const [delivery, outcome] of yield* atomically(() => store(batch))) delivery.outcome = outcome
     pending = pending.filter(({ outcome }) => outcome === undefined)
+    if (isShared) break
   }
-  return { outcomes: all.map(({ outcome }) => outcome as SignalOutcome) }
+  const outcomes = all.map(({ outcome = 'not_found' }) => outcome)
+  return { outcomes, ...(pending.length > 0 && { skippedIds: pending.map(idOf) }) }
 }
 
 /** Leaves out the signals whose job was skipped, or has changed between two statements. */

@@ -240,3 +240,21 @@ it('names a queue that a locked policy stops in health().warnings, until the loc
   await job.result()
   expect(await warning()).toBeUndefined()
 })
+
+it.each([
+  ['cancel', (hf: Holdfast, id: string) => hf.cancel(id), 'cancelled'],
+  ['signal', (hf: Holdfast, id: string) => hf.signal(id, 'go'), 'delivered'],
+])('gives concurrent calls of %s their true outcomes while one of their jobs is locked', async (_, call, outcome) => {
+  const hf = await client()
+  const flow = defineJob('flow')
+  const plain = await hf.enqueueMany([0, 1].map((input) => ({ job: flow, input })))
+  // A cancellation finishes a parent in a later commit than the plain jobs.
+  const parent = await hf.enqueue(flow, 2)
+  await hf.enqueue(flow, 3, { after: parent.id })
+  await hf.runUntilEmpty({ handlers: [handle(flow, (_, ctx) => ctx.waitFor('go', { timeout: '1d' }))] })
+  await lock([parent])
+  const blocked = call(hf, parent.id)
+  expect(await Promise.all(plain.map(({ id }) => call(hf, id)))).toEqual([outcome, outcome])
+  await tx.query('COMMIT')
+  expect(await blocked).toBe(outcome)
+})

@@ -235,6 +235,15 @@ it('does not treat corrupt steps as missing, and keeps other jobs readable', asy
   await sendAck(raw, wait(await claimOne(raw, { limit: 1 })))
   expect(await read(bad.id, good.id)).toMatchObject([{ steps: [{ head: '' }] }, { steps: [{ head: '{}' }] }])
   await expect(send(bad.id, 'a')).rejects.toMatchObject({ code: 'STORE_CORRUPT' })
+  const signals = [bad, good].map(({ id }) => ({ id, name: 'b', key: 'b', value: '1' }))
+  const { outcomes, skippedIds } = await raw.call('job.signal', { signals, isShared: true })
+  expect([skippedIds, outcomes[1]]).toEqual([[bad.id], 'stored'])
+})
+
+it('stores the signals of a replay once if one call has the replay twice', async () => {
+  const replay = definition({ steps: records(2), signals: [{ name: 'go', key: 'k', value: '1' }] })
+  await raw.call('job.enqueue', { jobs: [replay, replay], resend: true })
+  expect(await read(replay.id)).toMatchObject([{ steps: { length: 2 }, signals: { length: 1 } }])
 })
 
 it('keeps the steps of finished jobs when their queue becomes a topic', async () => {
