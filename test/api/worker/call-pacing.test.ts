@@ -7,7 +7,7 @@ import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 const task = defineJob<number>('task')
 const SLOTS = 20
 
-function watched({ hasCostlyCalls = true, claimMs = 6, isReliable = true } = {}) {
+function watched({ hasCostlyCalls = true, claimMs = 6, isReliable = true, prefetches = true } = {}) {
   const calls: { at: number; acks: string[]; claims: number }[] = []
   const updates: number[] = []
   const startedAt = new Map<number, number>()
@@ -33,7 +33,12 @@ function watched({ hasCostlyCalls = true, claimMs = 6, isReliable = true } = {})
       await after?.(ctx, input)
       finishedAt.set(ctx.jobId, virtual.world.time)
     })
-    return virtual.client.worker({ handlers: [handler], concurrency: SLOTS, poll: '1h' })
+    return virtual.client.worker({
+      handlers: [handler],
+      concurrency: SLOTS,
+      poll: '1h',
+      ...(!prefetches && { prefetch: 0 }),
+    })
   }
   const fill = (count: number) =>
     virtual.client.enqueueMany(Array.from({ length: count }, (_, input) => ({ job: task, input })))
@@ -45,7 +50,7 @@ describe('in a backlog', () => {
   const similar = (input: number) => 8 + (input % 3)
 
   it('acknowledges the jobs of a claim in one call', async () => {
-    const { world, calls, work, fill } = watched()
+    const { world, calls, work, fill } = watched({ prefetches: false })
     await fill(10 * SLOTS)
     await work(similar)
     await world.run(1_000)
@@ -53,7 +58,7 @@ describe('in a backlog', () => {
   })
 
   it('stores their progress in one call, before ctx.progress resolves', async () => {
-    const { world, client, updates, work, fill } = watched()
+    const { world, client, updates, work, fill } = watched({ prefetches: false })
     const stored: unknown[] = []
     await fill(10 * SLOTS)
     await work(similar, async (ctx) => {
@@ -66,7 +71,7 @@ describe('in a backlog', () => {
   })
 
   it('waits 3 ms for jobs that do not finish, and only once', async () => {
-    const { world, work, fill, ackDelays } = watched()
+    const { world, work, fill, ackDelays } = watched({ prefetches: false })
     await fill(10 * SLOTS)
     await work((input) => (input < 5 ? 5_000 : 8))
     await world.run(1_000)
@@ -75,12 +80,27 @@ describe('in a backlog', () => {
   })
 
   it('joins two groups of slots that would take turns, with one wait of at most 15 ms', async () => {
-    const { world, calls, work, fill, ackDelays } = watched()
+    const { world, calls, work, fill, ackDelays } = watched({ prefetches: false })
     await fill(10 * SLOTS)
     await work((input) => (input < SLOTS / 2 ? 14 : 8))
     await world.run(1_000)
     expect(calls.slice(1, 9).map(({ acks }) => acks.length)).toEqual([SLOTS / 2, ...Array(7).fill(SLOTS)])
     expect(Math.max(...ackDelays())).toBeLessThanOrEqual(15)
+  })
+
+  it.each([
+    ['similar jobs', similar],
+    ['two groups of jobs', (input: number) => (input < SLOTS / 2 ? 14 : 8)],
+  ])('makes about as few calls if it prefetches %s', async (_jobs, durationOf) => {
+    const countCalls = async (prefetches: boolean) => {
+      const { world, calls, updates, finishedAt, work, fill } = watched({ prefetches })
+      await fill(30 * SLOTS)
+      await work(durationOf, (ctx) => ctx.progress(0.5))
+      await world.run(2_000)
+      expect(finishedAt.size).toBe(30 * SLOTS)
+      return calls.length + updates.length
+    }
+    expect((await countCalls(true)) / (await countCalls(false))).toBeLessThan(1.1)
   })
 
   it('does not wait if calls are cheap', async () => {
