@@ -1,7 +1,7 @@
 /**
  * Tracks the state of one job in flight. By default it looks transitions up in a table derived from the job machine.
  * When an inspector is attached, it runs a real XState actor instead. A property test shows that both give the same
- * states. `docs/internals/decisions/0002-lifecycle-transition-table.md` has the measurements behind this choice.
+ * states. `docs/internals/decisions/0002-lifecycle-transition-table.md` explains this choice.
  */
 
 import type { Ack } from '../../backends/protocol/index.ts'

@@ -25,7 +25,7 @@ import { namespaceKey, namespaceKeys, QueueKeys, registryKey } from './key.ts'
 import { Reserve } from './maintenance/reserve.ts'
 import { listOf, numberOf } from './reply.ts'
 
-/** The maximum jobs and bytes per script call. See `docs/internals/decisions/0007-redis-batches.md` for the measurements. */
+/** The maximum jobs and bytes per script call. See `docs/internals/decisions/0007-redis-batches.md` for the reasons. */
 export const BATCH = {
   enqueueJobs: 250,
   acks: 200,
