@@ -35,6 +35,19 @@ export function failingWorkers(workers: readonly ListedWorker[], nowMs: number):
   })
 }
 
+/**
+ * Reports a worker that leaves a job type to the others. It soon has too few attempts for a comparison, and a rejected
+ * input is no attempt. The text omits the error, which is redacted for each viewer.
+ */
+export function skippingWorker(
+  { id, isAlive, problems = [] }: ListedWorker,
+  isVisible: (type: string) => boolean,
+): readonly Finding[] {
+  const problem = problems.find(({ kind, type = '' }) => kind === 'type_skipped' && isVisible(type))
+  if (problem?.type === undefined || !isAlive) return []
+  return [{ ...finding('worker_failing', 'warn', problem.text), subject: id, type: problem.type }]
+}
+
 /** Judges each type alone, so that busy types cannot hide a broken one, and then together, so that rare types add up. */
 function worseTypes(types: readonly Comparison[]): readonly Comparison[] {
   const worse = types.filter((each) => isFarWorse([each]))

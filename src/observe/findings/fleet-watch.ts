@@ -10,12 +10,13 @@ import { HoldfastError } from '../../core/errors.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import type { WorkerProblem } from '../../core/worker-problem.ts'
 import { infosOf, type ListedWorker } from '../../worker/worker-list.ts'
+import { skippingWorker } from './failing-workers.ts'
 import { type Finding, notChecked } from './finding.ts'
 import { problemFindings } from './worker-problems.ts'
 
 const WORKERS_MAX = 10
 /** For the client's own workers, `health()` has newer facts about the other kinds. */
-const ONLY_IN_HEARTBEATS: readonly WorkerProblem['kind'][] = ['load_slow', 'missing_key', 'type_skipped']
+const ONLY_IN_HEARTBEATS: readonly WorkerProblem['kind'][] = ['load_slow', 'missing_key']
 
 export class FleetWatch {
   readonly #membership: Membership
@@ -33,7 +34,10 @@ export class FleetWatch {
     })
     const timeout = (): HoldfastError => new HoldfastError('STORE_TIMEOUT', 'the store did not respond in time')
     return withDeadline(this.#reading, timeLimitMs, this.services.timers, timeout).then(
-      (workers) => problemFindings(workers.map((each) => (localIds.includes(each.id) ? asLocal(each) : each))),
+      (workers) => [
+        ...problemFindings(workers.map((each) => (localIds.includes(each.id) ? asLocal(each) : each))),
+        ...workers.flatMap((worker) => skippingWorker(worker, () => true)),
+      ],
       (error: unknown) => [notChecked('the workers', error)],
     )
   }

@@ -8,6 +8,7 @@ import { describeBlobError } from './rules.ts'
 
 const NAMES_SHOWN = 3
 const DELAYS_ONLY: readonly WorkerProblem['kind'][] = ['load_slow', 'loop_blocked', 'type_skipped']
+const HAVE_OWN_FINDING: readonly WorkerProblem['kind'][] = ['blob_error', 'partition_stopped', 'type_skipped']
 
 const PROBLEM_ADVICE: ReadonlyMap<WorkerProblem['kind'], string> = new Map([
   ['load_failed', 'Fix the handler module or the files that it loads. The worker retries, and no job uses an attempt.'],
@@ -32,14 +33,10 @@ export function problemFindings(workers: readonly ListedWorker[]): readonly Find
   const groups = groupBy(reports, ({ problem }) => `${problem.kind} ${problem.type}`)
   const findings = [...groups.values()].flatMap((group): readonly Finding[] => {
     const problem = group[0]?.problem
-    // These kinds have their own findings.
-    if (problem === undefined || problem.kind === 'blob_error' || problem.kind === 'partition_stopped') return []
+    if (problem === undefined || HAVE_OWN_FINDING.includes(problem.kind)) return []
     const level = levelOfProblem(problem)
     const [text, advice] = [describeProblem(problem), adviceForProblem(problem)]
-    const found = { level, subject: subjectOf(group), text, advice }
-    // Such a worker soon has too few attempts for the comparison with its peers, and a rejected input is no attempt.
-    if (problem.kind === 'type_skipped') return [{ kind: 'worker_failing', ...found, type: problem.type ?? '' }]
-    return [{ kind: 'worker_problem', ...found }]
+    return [{ kind: 'worker_problem', level, subject: subjectOf(group), text, advice }]
   })
   return [...blobFindings(live), ...findings]
 }

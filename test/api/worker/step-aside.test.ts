@@ -139,7 +139,7 @@ describe('a broken worker', () => {
     const text = 'leaves task jobs to other workers, because it keeps failing them'
     const problems = async () => (await done(hf.workers())).flatMap((worker) => worker.problems ?? [])
     expect(await problems()).toMatchObject([{ kind: 'type_skipped', text, error: { message: 'no such file' } }])
-    const named = [{ kind: 'worker_failing', subject: 'w1', text: `${text}: no such file` }]
+    const named = [{ kind: 'worker_failing', subject: 'w1', type: 'task' }]
     expect((await done(hf.findings())).filter(({ kind }) => kind.startsWith('worker_'))).toMatchObject(named)
     expect(await done(hf.health())).toMatchObject({ ok: true, warnings: named })
     const { blockers } = await done(hf.explain(jobs.at(-1).id))
