@@ -44,6 +44,34 @@ export function dashboardActionsSuite({ harness }: SuiteContext): void {
       expect((await hf.get(id))?.input).toMatchObject({ keepsWaits: true })
     })
 
+    it('spares the jobs that began a wait after the list of such waits was loaded', async () => {
+      const hf = await harness().connect()
+      const api = apiOf(hf)
+      const [shown = ''] = await startFlows(hf, ['approval'])
+      const { id: later } = await hf.enqueue(flowOf('order'), 'approval')
+      const asOf = (await hf.get(later))?.createdAt ?? 0
+      await eventually(async () => (await api<Jobs>('jobs')).nowMs > asOf + 1, 'the clock advances')
+      await runFlows(hf)
+      const { id } = await api<Operation>('operations', { action: 'cancel', filter: { waitingFor: 'signal' }, asOf })
+      expect(await hf.result(id)).toEqual({ done: 1, skipped: 0, failed: 0 })
+      expect((await hf.get(shown))?.state).toBe('cancelled')
+      expect((await hf.get(later))?.state).toBe('scheduled')
+    })
+
+    it("shows the timeout of a wait, and not the end of a parallel step's backoff", async () => {
+      const hf = await harness().connect()
+      const both = handle(defineJob('both'), (_, ctx) =>
+        Promise.all([
+          ctx.step('call', () => Promise.reject(new Error('down')), { retry: retry.fixed(3, '1h') }),
+          ctx.waitFor('approved', { timeout: '7d' }),
+        ]),
+      )
+      const { id } = await hf.enqueue('both', null)
+      await hf.runUntilEmpty({ handlers: [both] })
+      const { summary, steps } = (await apiOf(hf)<Job>(`jobs/${id}`)).explanation
+      expect(summary).toContain(`until ${new Date(steps?.waits[0]?.until ?? 0).toISOString().slice(0, 19)}Z`)
+    })
+
     it('ends only the wait that a request names', async () => {
       const hf = await harness().connect()
       const api = apiOf(hf)

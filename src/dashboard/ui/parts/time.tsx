@@ -18,7 +18,8 @@ const setTitleOnHover =
 
 /** `3 min ago`, `in 12 min`, or `21 Dec, 14:02`. */
 export function Time({ at }: { at: number }) {
-  const agoMs = (storeTime.value ?? storeNow()) - at
+  // `storeTime` lags by up to a second, which would put a new event in the future.
+  const agoMs = Math.max(storeTime.value ?? 0, storeNow()) - at
   const past = agoMs < JUST_NOW_MS ? 'just now' : `${formatAge(agoMs)} ago`
   const relative = agoMs >= 0 ? past : `in ${formatAge(-agoMs)}`
   return (
