@@ -21,6 +21,8 @@ export interface BackendLimits {
   readonly enqueueJobs: number
   readonly acksPerCall: number
   readonly claimJobs: number
+  /** Set if the store splits a cancellation, signal or similar write into several steps above this many jobs. */
+  readonly jobsPerWrite?: number
   /** Replaces the default of a worker's `prefetch` option, for a store whose calls have a high fixed cost. */
   readonly prefetchJobs?: number
   /** Set if that cost also justifies a short delay that saves a call. */

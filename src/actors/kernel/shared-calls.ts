@@ -4,7 +4,7 @@
  * Unlike a `Merger`, it never makes a request wait for an earlier call, which may hang on a lock or on a server that is
  * down. A request that a shared call cannot answer is repeated alone, so a locked or damaged job fails only its own.
  */
-import { isLockError } from '../../backends/backend.ts'
+import { type BackendLimits, isLockError } from '../../backends/backend.ts'
 import type { MessageType, Reply, Request, SharedReply } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import type { Timers } from '../../core/clock.ts'
@@ -112,8 +112,7 @@ interface Batch {
 export interface SharedCallsOptions {
   readonly call: (type: MessageType, request: object) => Promise<object>
   readonly timers: Pick<Timers, 'defer'>
-  /** Each queue then has its own calls, because its server can fail alone. */
-  readonly isSharded: boolean
+  readonly limits: Pick<BackendLimits, 'isSharded' | 'jobsPerWrite'>
 }
 
 export class SharedCalls {
@@ -143,7 +142,8 @@ export class SharedCalls {
       const earlier = this.#latestBatchOfJob.get(idOf(item))
       return earlier !== undefined && earlier !== joined && (rule.isWrite ?? earlier.rule.isWrite) === true
     }
-    if ((joined !== undefined && joined.weight + weight > rule.itemsMax) || items.some(mayOvertake)) this.flush()
+    const isFull = joined !== undefined && joined.weight + weight > this.#itemsMax(rule)
+    if (isFull || items.some(mayOvertake)) this.flush()
     if (this.#open.size === 0) this.#scheduleFlush()
     const batch = this.#open.get(key) ?? { type, rule, members: [], weight: 0 }
     this.#open.set(key, batch)
@@ -161,13 +161,18 @@ export class SharedCalls {
     for (const batch of batches) this.#sendTogether(batch, batch.members)
   }
 
+  /** A shared write must be one step in the store. A later call could overtake a second step, which could also fail. */
+  #itemsMax({ itemsMax, isWrite }: AnyRule): number {
+    return isWrite ? Math.min(itemsMax, this.#options.limits.jobsPerWrite ?? itemsMax) : itemsMax
+  }
+
   #keyOf(type: MessageType, rule: AnyRule, request: Fields): string | null {
     const { [rule.items]: list, ...options } = request
     const items = list as readonly Item[]
     const [first] = items
-    if (first === undefined || items.length >= rule.itemsMax || rule.accepts?.(request) === false) return null
-    // Redis writes each queue separately, so one of them could fail after another has changed.
-    const isPerQueue = this.#options.isSharded || rule.isWrite === true
+    if (first === undefined || items.length >= this.#itemsMax(rule) || rule.accepts?.(request) === false) return null
+    // A shard can fail alone. Redis also writes each queue separately, so one could fail after another has changed.
+    const isPerQueue = this.#options.limits.isSharded === true || rule.isWrite === true
     const queue = isPerQueue ? queueOf(idOf(first)) : ''
     if (isPerQueue && items.some((item) => queueOf(idOf(item)) !== queue)) return null
     return `${type} ${queue} ${JSON.stringify(options)}`

@@ -84,6 +84,7 @@ export class RedisBackend implements Backend {
     enqueueJobs: BATCH.enqueueJobs * 4,
     acksPerCall: BATCH.acks,
     claimJobs: BATCH.claimJobs,
+    jobsPerWrite: BATCH.moves,
     isSharded: false,
     scansBesideClaims: true,
     listsByQueue: true,

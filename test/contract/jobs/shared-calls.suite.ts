@@ -60,6 +60,21 @@ export function sharedCallsSuite({ harness }: SuiteContext): void {
       expect(await inFewCalls(hf, burst)).toEqual(ids.map((_, index) => (index % 2 === 0 ? 'delivered' : 'stored')))
     })
 
+    it('stores a long burst of signals in the order of the calls', async () => {
+      const hf = await harness().connect()
+      const { id } = await hf.enqueue(flow, 0)
+      // The first call loads the script on Redis.
+      await hf.signal(id, 'first')
+      const names = range(600).map((index) => `go-${index}`)
+      await Promise.all(names.map((name) => hf.signal(id, name)))
+      const { backend } = clientInternals(hf).engine
+      const [job] = (await backend.ask('job.steps', { queries: [{ id, after: 0 }] })).jobs
+      const stored = job?.signals.slice(1).map(({ name }) => name)
+      // The calls to a store with row locks run on several connections at once.
+      if (backend.backend.limits.hasRowLocks) expect(stored?.toSorted()).toEqual(names.toSorted())
+      else expect(stored).toEqual(names)
+    })
+
     it('gives each cancellation its own outcome, whether or not its job has children', async () => {
       const hf = await harness().connect()
       const { id: plain } = await hf.enqueue(task, 0)

@@ -6,6 +6,7 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import type { Backend } from '#dist/src/backends/backend.js'
 import type { Ack, ClaimedJob, LeaseRef } from '#dist/src/backends/protocol/index.js'
+import { clientInternals } from '#dist/src/client/client-internals.js'
 import { readBlockedJobs } from '#dist/src/observe/findings/blocked-jobs.js'
 import { retryUntil } from '../../../support/event.ts'
 import { QUEUE, setPolicy } from '../../../support/keys.ts'
@@ -257,4 +258,17 @@ it.each([
   expect(await Promise.all(plain.map(({ id }) => call(hf, id)))).toEqual([outcome, outcome])
   await tx.query('COMMIT')
   expect(await blocked).toBe(outcome)
+})
+
+it('reports a removal that shared its call with a locked job', async () => {
+  const hf = await client()
+  const task = defineJob('task')
+  const [finished, locked] = [await hf.enqueue(task, 0), await hf.enqueue(task, 1)]
+  await hf.cancel(finished.id)
+  await lock([locked])
+  const remove = (id: string) => clientInternals(hf).engine.backend.ask('job.remove', { ids: [id] })
+  const blocked = remove(locked.id)
+  expect(await remove(finished.id)).toMatchObject({ outcomes: ['removed'] })
+  await tx.query('COMMIT')
+  expect(await blocked).toMatchObject({ outcomes: ['removed'] })
 })

@@ -19,7 +19,7 @@ function open(
     log.push(`${type} ${(request as Sent).ids}`)
     return answer(request as Sent)
   }
-  const calls = new SharedCalls({ call, timers: { defer }, isSharded })
+  const calls = new SharedCalls({ call, timers: { defer }, limits: { isSharded } })
   const send = (type: MessageType, id: string, options = {}) => calls.send(type, { ids: [id], ...options })
   return { log, send }
 }
