@@ -117,6 +117,7 @@ export class EntityDraft {
     const outgoing = outgoingMessage(receiver, key, type, payload)
     if (middleware.length === 0) return outgoing
     const metadata = runEnqueueHooks(middleware, { type: jobType, queue, input: message, metadata: {} })
+    if (Object.keys(metadata ?? {}).length === 0) return outgoing
     return { ...outgoing, metadata: metadata as OutgoingMessage['metadata'] }
   }
 
