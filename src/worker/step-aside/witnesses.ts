@@ -17,12 +17,13 @@ import type { Fleet } from '../fleet.ts'
 /** This many of the oldest workers are witnesses, and as many of the newest. */
 const PER_END = 10
 
-type Witness = Pick<FleetMember, 'id' | 'startedAt' | 'faults'> & { readonly profile: string }
+type Witness = Pick<FleetMember, 'id' | 'faults'> & { readonly profile: string; readonly startedAt: number }
 
-const isClaiming = (member: FleetMember): member is FleetMember & Witness => member.profile !== undefined
+/** A worker of release 1.2.0 has no `startedAt`. It sets no marks, so it would seem healthy whatever it fails. */
+const canWitness = (member: FleetMember): member is FleetMember & Witness =>
+  member.profile !== undefined && member.startedAt !== undefined
 
-const oldestFirst = (a: Witness, b: Witness): number =>
-  (a.startedAt ?? 0) - (b.startedAt ?? 0) || (a.id < b.id ? -1 : 1)
+const oldestFirst = (a: Witness, b: Witness): number => a.startedAt - b.startedAt || (a.id < b.id ? -1 : 1)
 
 const witnessesAmong = (members: readonly Witness[]): readonly Witness[] =>
   [...groupBy(members, ({ profile }) => profile).values()].flatMap((peers) =>
@@ -77,7 +78,7 @@ export class Witnesses {
     const { version, others } = this.fleet.membership
     if (this.#known?.version === version) return this.#known.all
     for (const [profile, worker] of this.#profiles) if (worker === null) this.#profiles.delete(profile)
-    this.#known = { version, all: witnessesAmong([this.#self, ...others.filter(isClaiming)]) }
+    this.#known = { version, all: witnessesAmong([this.#self, ...others.filter(canWitness)]) }
     return this.#known.all
   }
 

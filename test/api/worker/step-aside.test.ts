@@ -215,6 +215,32 @@ describe('failures on every worker', () => {
     expect(seconds).toBeLessThan(40)
   })
 
+  it('are not left to a worker of the previous release, which sets no marks', async () => {
+    const fleet = await createFleet()
+    const call = fleet.store.call.bind(fleet.store)
+    fleet.store.call = (type, request) => {
+      if (type !== 'worker.heartbeat' || request.workers[0]?.id !== 'w0' || !request.member) return call(type, request)
+      const { startedAt: _startedAt, faults: _faults, ...record } = JSON.parse(request.member.record)
+      return call(type, { ...request, member: { ...request.member, record: JSON.stringify(record) } })
+    }
+    await fleet.start([fleet.good(task, 600_000), handle(task, () => Promise.reject(new PermanentError('invalid')))])
+    await fleet.enqueue(task, numbers(100))
+    await fleet.pass(10_000)
+    expect(await fleet.counts()).toMatchObject({ running: 4, dlq: 96 })
+  })
+
+  it('do not hold up good jobs behind a last retry that waits for a busy worker', async () => {
+    const fleet = await createFleet()
+    await fleet.start([fleet.good(task, 600_000)], 1)
+    await fleet.enqueue(task, ['long'])
+    await fleet.start([handle(task, (input) => input === 'corrupt' && fail())])
+    await fleet.enqueue(task, ['corrupt'])
+    await fleet.pass(200_000)
+    await fleet.enqueue(task, numbers(20))
+    await fleet.pass(65_000)
+    expect(await fleet.counts()).toMatchObject({ completed: 20, dlq: 1 })
+  })
+
   it('are not left to a worker of another service', async () => {
     const fleet = await createFleet()
     await fleet.start([broken, fleet.good(defineJob('mail'))])
@@ -303,6 +329,18 @@ describe('an old schema', () => {
     await fleet.pass(5_000)
     expect(await done(hf.get(validated.id))).toMatchObject({ state: 'queued', attempts: 0 })
   })
+})
+
+it('keeps empty metadata apart from none on a job with a schema', async () => {
+  const { hf, done, enqueue } = await createFleet()
+  const [empty, none] = await enqueue(wide, ['jpeg', 'jpeg'], (at) => (at === 0 ? { metadata: {} } : {}))
+  const read = () => done(Promise.all([empty, none].map(async ({ id }) => (await hf.get(id))?.metadata)))
+  expect(await read()).toEqual([{}, null])
+  await done(hf.update(empty.id, { input: 'avif' }))
+  await done(hf.update(none.id, { metadata: {} }))
+  expect(await read()).toEqual([{}, {}])
+  await done(hf.update(none.id, { metadata: null }))
+  expect(await read()).toEqual([{}, null])
 })
 
 it('makes no store call for a healthy fleet, whose jobs fail now and then', async () => {
