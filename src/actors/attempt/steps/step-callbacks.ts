@@ -58,6 +58,8 @@ export class StepCallbacks {
   async #close(name: string, signal: string): Promise<StoredSignal> {
     const checkpoints = this.#checkpoints
     const { env, job } = checkpoints.owner
+    // The checkpoint that consumes the previous closing signal is sent in the next tick. A fast store answers sooner.
+    await new Promise<void>((resolve) => env.timers.defer(resolve))
     checkpoints.requireActive()
     const signals = [{ id: job.id, name: signal, key: callbackKey(signal), value: CALLBACK_CLOSED }]
     const { outcomes } = await checkpoints.retryWhileUnavailable(() =>
