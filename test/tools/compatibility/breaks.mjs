@@ -21,6 +21,7 @@ export const BREAKS = {
   'vanished: command maintain --lane': 'rename-lane-to-queue',
   'vanished: command import --lane': 'rename-lane-to-queue',
   'vanished: declaration of holdfast: ScheduleOptions.idempotencyKey': 'check-schedules-and-updates',
+  'vanished: warning code CONSUMER_MISSED_EVENTS': 'search-the-logs-of-120',
   'vanished: warning code DASHBOARD_WITHOUT_AUTHORIZE': 'search-the-logs-of-120',
   'vanished: warning code ENQUEUE_OUTSIDE_TRANSACTION': 'search-the-logs-of-120',
   'vanished: warning code HANDLER_OPTION_IGNORED': 'search-the-logs-of-120',
