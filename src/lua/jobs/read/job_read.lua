@@ -64,8 +64,10 @@ local function read_job(id, queue_has_dependencies)
   local output = detail == ReadDetail.VALUES and redis.call('HGET', Key.outputs, id)
   bytes_left = bytes_left - #definition - #(output or '')
   local omits_payload, omits_output = #definition > bytes_max, output and #output > bytes_max
+  local with_payload = detail == ReadDetail.VALUES and not omits_payload
   return {
-    detail == ReadDetail.VALUES and not omits_payload and definition or Definition.without_payload(definition),
+    -- The client reports an empty definition as corrupt.
+    with_payload and definition or Definition.without_payload(definition) or '',
     redis.call('HGET', Key.runs, id),
     waiting_state,
     due_at,
