@@ -508,7 +508,7 @@ export function topicSuite({ capabilities, harness }: SuiteContext): void {
         await expect(undone).rejects.toThrow('undone')
         await transact(async (transaction) => {
           await hf.enqueueTx(transaction, order, { customer: a, n: 2 })
-          expect(await codeOf(hf.enqueueTx(transaction, 'x', 1, { queue: 'orders' }))).toBe('INVALID_ARGUMENT')
+          expect(await codeOf(() => hf.enqueueTx(transaction, 'x', 1, { queue: 'orders' }))).toBe('INVALID_ARGUMENT')
         })
         await hf.enqueue(order, { customer: a, n: 3 })
         expect(await starts(hf)).toEqual([`${a} 2`, `${a} 3`])
