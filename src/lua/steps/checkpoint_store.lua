@@ -114,8 +114,8 @@ local function save()
 end
 
 -- Raises an error unless `list` has `count` valid checkpoints from `first_index` on. Call it before any write. Each is
--- its number, the number of the signal that its step received (or empty), and its data. A minus sign before the signal's
--- number frees its key.
+-- its number, the number of the signal that its step received (or empty), and its data. A minus sign before the
+-- signal's number frees its key.
 local function check(list, first_index, count)
   for index = first_index, first_index + count * ArgCount.CHECKPOINT - 1, ArgCount.CHECKPOINT do
     local number, consumed_signal, data = unpack(list, index, index + 2)
