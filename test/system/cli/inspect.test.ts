@@ -14,7 +14,7 @@ it("masks the passwords in a job's error, and keeps the rest of it", async () =>
   const message = 'postgres://app:hunter2@db/shop is down\nsee "https://status.test/?token=hunter2"'
   const job = await hf.enqueue(sync, null, { maxAttempts: 1 })
   await hf.worker({ handlers: [handle(sync, () => Promise.reject(new Error(message)))] })
-  await expect(job.result()).rejects.toThrow('hunter2')
+  await expect(job.result()).rejects.toThrow('postgres://***@db/shop is down')
 
   const { child } = startCli(['inspect', job.id, '--url', url, '--json', '--inspector', 'http://127.0.0.1'])
   onTestFinished(() => void child.kill('SIGKILL'))

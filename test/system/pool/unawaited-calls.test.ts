@@ -15,7 +15,7 @@ test('an inline handler', async () => {
   const counts = { emit: 3_000_000, step: 500_000, enqueue: 500_000, publish: 500_000 }
   expect(await resultsOf('inline', 128, counts)).toEqual({
     emit: ['dlq', 'BAD_EMIT'],
-    step: REFUSED,
+    step: ['dlq', 'BAD_STEP'],
     enqueue: REFUSED,
     publish: REFUSED,
   })

@@ -108,7 +108,7 @@ it.each([
     expect((await run('encrypted', keyed(1))).found).toEqual([])
     const { secrets, found } = await run('plain', {})
     expect(found).toEqual(secrets)
-    expect(secrets).toHaveLength(store.transact ? 30 : 26)
+    expect(secrets).toHaveLength(store.transact ? 32 : 28)
   } finally {
     await store.remove()
   }

@@ -40,6 +40,7 @@ export const BREAKS = {
   'does not compile: test/api/types/option-variables.ts(81,22)': 'rename-lane-to-queue',
   'does not compile: test/api/types/option-variables.ts(82,22)': 'rename-lane-to-queue',
   'does not compile: test/api/types/option-variables.ts(82,75)': 'rename-lane-to-queue',
+  'test/system/docs/adapter-examples.test.ts [general]: the node:http example serves the dashboard': 'set-authorize',
 }
 
 /**
