@@ -1,15 +1,24 @@
 /** Tests entities together with the job features that depend on the store. `test/api/entities` has the others. */
-import { defineEntity, defineJob, type HookInput, handle, handleEntity, PermanentError, retry } from 'holdfast'
+import {
+  defineEntity,
+  defineJob,
+  type HookInput,
+  handle,
+  handleEntity,
+  inThread,
+  PermanentError,
+  retry,
+} from 'holdfast'
 import { encryption } from 'holdfast/encryption'
 import { describe, expect, it } from 'vitest'
 import { HOUR, MINUTE } from '../../support/deduplication.ts'
-import { ask, changesIn, double, notes, notesHandler, timerJobs } from '../../support/entities.ts'
+import { ask, changesIn, double, entityModule, notes, notesHandler, timerJobs } from '../../support/entities.ts'
 import { codeOf, eventually } from '../../support/event.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const handlers = [notesHandler, handle(double, (input) => input * 2)]
 
-export function entityFeaturesSuite({ capabilities, harness }: SuiteContext): void {
+export function entityFeaturesSuite({ capabilities, column, harness }: SuiteContext): void {
   describe('a message', () => {
     it('takes effect once after a retry or a replay, and not at all if it is dead-lettered or cancelled', async () => {
       const hf = await harness().connect()
@@ -26,6 +35,20 @@ export function entityFeaturesSuite({ capabilities, harness }: SuiteContext): vo
       expect([await codeOf(dead.result()), await codeOf(running.result())]).toEqual(['JOB_DEAD', 'JOB_CANCELLED'])
       expect(await changesIn(hf)).toEqual({ state: ['a', 'b'], timers: ['a', 'b'], sent: ['a', 'b'] })
     })
+
+    // The store sees no difference, so one store tests threads.
+    it.each(/memory/i.test(column) ? ['inline', 'in a thread'] : ['inline'])(
+      'can store the result of plain I/O beside parallel steps, which cannot change the state (%s)',
+      async (place) => {
+        const hf = await harness().connect()
+        const ref = hf.entity(notes, 'k')
+        await ref.send('loadBesideSteps', false)
+        const wrong = await ref.send('loadBesideSteps', true)
+        const handler = place === 'inline' ? notesHandler : inThread(notes, entityModule('notes.mjs'))
+        await hf.runUntilEmpty({ handlers: [handler] })
+        expect([await ref.state(), (await hf.get(wrong.id))?.dlqCode]).toEqual([['loaded in attempt 2'], 'BAD_STEP'])
+      },
+    )
 
     it('holds its entity during a sleep and a sub-job, and a watch of another client sees only the result', async () => {
       const hf = await harness().connect()

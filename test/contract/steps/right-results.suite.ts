@@ -74,6 +74,22 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       })
     })
 
+    // An unhandled rejection fails the test run.
+    it.each([
+      ['forEachAfterCatch', ['done']],
+      ['forEachBesideWait', []],
+      ['forEachCallsLate', ['late']],
+      // A thread never settles such a step.
+      ['siblingCleansUp', place === 'inline' ? ['finally'] : []],
+    ])('survives a step that outlives a handler without the workflow option (%s)', async (name, expected) => {
+      const { hf, id, handler, effects } = await start('plain', name)
+      // The worker must outlive the job, because it ends its threads when it stops.
+      await harness().worker(hf, { handlers: [handler], concurrency: 1 })
+      await hf.result(id)
+      await eventually(() => effects().length === expected.length, 'the branch ends')
+      expect(effects()).toEqual(expected)
+    })
+
     describe('with a call that has lost a race', () => {
       // Guarantees: M20.
       it.each(['stepLoses', 'branchLoses', 'subJobLoses'])('does not start it in a replay (%s)', async (name) => {
@@ -102,6 +118,7 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       ['subJob', "before 'mail' had finished"],
       ['forEachAfterWait', "before 'mail' had finished"],
       ['plainTimer', "before 'mail' had finished"],
+      ['catchesOwnError', 'use Promise.allSettled'],
       ['inputsMoved', 'moved from index 1 to 0'],
       ['inputsFewer', "(3 of type 'render'"],
     ])('fails with BAD_STEP after a misuse (%s)', async (name, message) => {
@@ -130,6 +147,7 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       'leavesSibling',
       'leavesSiblingOfTimeout',
       'forEachAfterCatch',
+      'settlesOwnError',
       'inputsChanged',
     ])('completes (%s)', async (name) => {
       const { finish } = await start('workflow', name)

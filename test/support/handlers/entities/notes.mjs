@@ -1,4 +1,6 @@
 // An entity whose state is a list. Its handlers run inline, in a thread and in a process.
+import { EventEmitter, once } from 'node:events'
+import { setImmediate } from 'node:timers/promises'
 import { defineEntity, defineJob, handleEntity, retry } from 'holdfast'
 
 export const notes = defineEntity('notes', { initial: () => [], retry: retry.immediate(2) })
@@ -51,6 +53,22 @@ export default handleEntity(notes, {
   async mistake(name, ctx) {
     changeEverything(name, ctx)
     await MISTAKES[name](ctx)
+  },
+  /** The handler reads `ctx.state` before the functions start, and writes while they run. The first attempt fails. */
+  async loadBesideSteps(isWrong, ctx) {
+    const { state } = ctx
+    const events = new EventEmitter()
+    const call = (name) => {
+      if (isWrong) state.push(name)
+      events.emit(name)
+      return once(events, 'stored')
+    }
+    const started = ctx.attempt === 1 ? Promise.all([once(events, 'a'), once(events, 'b')]) : Promise.resolve()
+    const steps = Promise.all(['a', 'b'].map((name) => ctx.step(name, () => call(name))))
+    ctx.state[0] = await started.then(() => setImmediate(`loaded in attempt ${ctx.attempt}`))
+    events.emit('stored')
+    await steps
+    if (ctx.attempt === 1) throw new Error('declined')
   },
   async spread(_, ctx) {
     const { key, jobId, state, step, send } = { ...ctx }

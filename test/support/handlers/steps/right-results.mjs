@@ -2,7 +2,7 @@
 // effects in a file. The input names the handler and the file.
 import { once } from 'node:events'
 import { appendFileSync, readFileSync } from 'node:fs'
-import { setTimeout } from 'node:timers/promises'
+import { setImmediate, setTimeout } from 'node:timers/promises'
 import { PermanentError, Snooze } from 'holdfast'
 
 export const effectsIn = (file) => readFileSync(file, 'utf8').split('\n').slice(0, -1)
@@ -184,6 +184,32 @@ const handlers = {
     void (async () => await hangs('slow'))()
     await step('done')
   },
+  async forEachBesideWait(ctx, { hangs }) {
+    void (async () => await hangs('slow'))()
+    await ctx.race([() => ctx.step('done', () => null)])
+  },
+  async forEachCallsLate(ctx, { hangs, note }) {
+    await ctx.step('fails', () => Promise.reject(new PermanentError('no'))).catch(() => null)
+    void (async () => {
+      await setImmediate()
+      note('late')
+      await hangs('slow')
+    })()
+  },
+  async siblingCleansUp(ctx, { hangs, note }) {
+    const upload = async () => {
+      try {
+        await hangs('slow')
+      } finally {
+        note('finally')
+      }
+    }
+    await Promise.all([upload(), ctx.step('fails', () => Promise.reject(new PermanentError('no')))]).catch(() => null)
+  },
+  /** Holdfast cannot see the error, so this looks like a `Promise.all` that nobody awaits. */
+  catchesOwnError: (_, { step }) => Promise.all([step('mail'), Promise.reject(new Error('own'))]).catch(() => null),
+  settlesOwnError: (_, { step }) =>
+    Promise.allSettled([step('mail'), Promise.reject(new Error('own'))]).then(() => null),
   leavesEarlierLoser(ctx, { step }) {
     const booking = (async () => void (await ctx.invoke('job', 'job', null, { queue: 'unserved' })))()
     return ctx.race([() => booking, () => step('fast')])
