@@ -67,12 +67,14 @@ local function indexed_page(id)
   return page
 end
 
+-- Most queues have no blocked job, and then no job needs this lookup.
+local has_blocked_jobs = redis.call('EXISTS', Key.pending_parents, Key.blocked_children) > 0
 local reply = {}
 for arg_index = args_read + 1, #ARGV do
   local id = ARGV[arg_index]
   local inline_children, indexed_count = read_inline_children(id), count_indexed_children(id)
   -- A job's children are either all indexed or all inline.
   local page = indexed_count > 0 and indexed_page(id) or inline_page(inline_children)
-  reply[#reply + 1] = { read_pending_parents(id), #inline_children + indexed_count, page }
+  reply[#reply + 1] = { has_blocked_jobs and read_pending_parents(id) or {}, #inline_children + indexed_count, page }
 end
 return reply

@@ -9,6 +9,7 @@
 --!   replay_id
 --! returns: per job, its signal count, or -1 if the job does not exist
 
+local bulk = require('lib/bulk')
 local permissions = require('lib/permissions')
 local checkpoint_store = require('steps/checkpoint_store')
 
@@ -16,7 +17,7 @@ local checkpoint_store = require('steps/checkpoint_store')
 AssertType.sorted_set(Key.step_index)
 permissions.check(Key.definitions, permissions.MOVE_COMMANDS)
 
-local dead_ids = {}
+local replayed_members = {}
 
 local function list_replay(id, replay_id)
   if redis.call('HEXISTS', Key.definitions, id) == 0 then return -1 end
@@ -29,7 +30,8 @@ local function list_replay(id, replay_id)
   for _ = 1, missing do
     table.insert(header.replay_ids, replay_id)
   end
-  if is_dead and not header.is_corrupt then dead_ids[#dead_ids + 1] = id end
+  -- This score marks a replayed dead letter (see count_replayed.lua).
+  if is_dead and not header.is_corrupt then bulk.add_pair(replayed_members, Time.NEVER, id) end
   return header.signal_count
 end
 
@@ -38,8 +40,5 @@ for first = args_read + 1, #ARGV, 2 do
   signal_counts[#signal_counts + 1] = list_replay(ARGV[first], ARGV[first + 1])
 end
 checkpoint_store.save()
--- This score marks a replayed dead letter (see count_replayed.lua).
-for _, id in ipairs(dead_ids) do
-  redis.call('ZADD', Key.step_index, Time.NEVER, id)
-end
+bulk.write('ZADD', Key.step_index, replayed_members)
 return signal_counts

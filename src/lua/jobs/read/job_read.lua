@@ -56,7 +56,13 @@ end
 local function read_job(id, queue_has_dependencies)
   local definition = redis.call('HGET', Key.definitions, id)
   if not definition then return false end
-  local waiting_state, due_at = read_waiting_state(id, definition)
+  local run = redis.call('HGET', Key.runs, id)
+  -- A finished job has no due time and no lease.
+  local is_unfinished = not RunRecord.is_finished(run or '')
+  local waiting_state, due_at = StateCode.QUEUED, ''
+  if is_unfinished then
+    waiting_state, due_at = read_waiting_state(id, definition)
+  end
   local attempts, ring_count = '', 0
   if detail == ReadDetail.HISTORY then
     attempts, ring_count = read_attempts(id)
@@ -68,10 +74,10 @@ local function read_job(id, queue_has_dependencies)
   return {
     -- The client reports an empty definition as corrupt.
     with_payload and definition or Definition.without_payload(definition) or '',
-    redis.call('HGET', Key.runs, id),
+    run,
     waiting_state,
     due_at,
-    redis.call('ZSCORE', Key.leases, id), -- the lease expiry
+    is_unfinished and redis.call('ZSCORE', Key.leases, id), -- the lease expiry
     redis.call('HGET', Key.failures, id),
     redis.call('HGET', Key.retry_settings, id),
     not omits_output and output,
