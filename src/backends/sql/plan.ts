@@ -4,6 +4,7 @@
  * a transaction. PostgreSQL runs it as one atomic statement for all rows.
  */
 import { HoldfastError } from '../../core/errors.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
 import type { StatementName } from './statement-name.ts'
 
 /** A nested plan that runs in one transaction. Rows that it locks do not change until it has finished. */
@@ -15,6 +16,8 @@ export interface AtomicStep {
   readonly isClaiming: boolean
   /** If set, the plan needs no transaction, and a runner may split it by item. See `skip-locked.ts`. */
   readonly batch?: Batch<unknown, unknown>
+  /** If set, the plan only runs these plans in turn, and a runner may run them at once instead. See `concurrently`. */
+  readonly parts?: readonly (() => Plan<unknown>)[]
 }
 
 /** Work for several items, any of which may be skipped. */
@@ -153,6 +156,28 @@ export function* atomically<T>(plan: () => Plan<T>, isClaiming = false): Plan<T>
   const result = yield { kind: 'atomic', plan, isClaiming }
   if (typeof result === 'object' && 'value' in result) return result.value as T
   throw new HoldfastError('INTERNAL', 'a nested plan returned the wrong kind of result')
+}
+
+/** Each of these plans takes a connection, and the others of the pool must remain for claims and acks. */
+const PLANS_AT_ONCE = 4
+
+/**
+ * Runs an independent plan for each item. Outside a transaction, PostgreSQL runs a few at once. Unlike one statement
+ * for all items, each plan commits by itself, so it holds no lock while another plan works or waits.
+ */
+export function* concurrently<Item, T>(items: readonly Item[], planOf: (item: Item) => Plan<T>): Plan<readonly T[]> {
+  const values: T[] = []
+  for (const batch of batchesOf(items, PLANS_AT_ONCE)) {
+    const parts = batch.map((item) => () => planOf(item))
+    const plan = function* (): Plan<readonly T[]> {
+      const results: T[] = []
+      for (const part of parts) results.push(yield* part())
+      return results
+    }
+    const result = yield { kind: 'atomic', plan, isClaiming: false, parts }
+    values.push(...(result as { readonly value: readonly T[] }).value)
+  }
+  return values
 }
 
 /** Returns the items whose row was written. */

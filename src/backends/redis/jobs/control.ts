@@ -1,32 +1,17 @@
-/** Operator and maintenance requests: cancel, promote, remove, purge, maintain and health. */
+/** Operator requests: cancel, promote, remove, purge and health. */
 
 import { HoldfastError } from '../../../core/errors.ts'
 import type { JobId, JobState } from '../../../core/job.ts'
 import { CancelCode, Flag, PromoteCode, RemoveCode, Source } from '../../../lua/key-map/codes.ts'
-import type { SharedReply } from '../../protocol/index.ts'
-import {
-  type CancelOutcome,
-  DEFERRED_TYPES_MAX,
-  type PromoteOutcome,
-  type QueueType,
-  type RemoveOutcome,
-  type Reply,
-  type Request,
-} from '../../protocol/index.ts'
+import type { CancelOutcome, PromoteOutcome, RemoveOutcome, Reply, Request, SharedReply } from '../../protocol/index.ts'
 import { parsePurgeCursor, SET_BACK_MS, toPurgeCursor } from '../../shared/cursor.ts'
-import { countsIn, deadRetentionIn } from '../../shared/retention.ts'
 import { afterDeletion } from '../archive/buckets.ts'
 import { missingRights } from '../connection/rights.ts'
 import { registryKey } from '../key.ts'
 import { KEYSPACE_VERSION } from '../keyspace.ts'
-import { maintainKeys } from '../limits/maintain-keys.ts'
-import { runCalls, type Trim } from '../maintenance/finished-jobs.ts'
-import { maintainTypes } from '../maintenance/unknown-types.ts'
 import type { QueueRegistry } from '../queue-registry.ts'
 import { decodeLetter, hasMissing, hasReleased, listOf, numberOf, textOf } from '../reply.ts'
-import { maintainSequences } from '../sequences/sequences.ts'
 import { BATCH, chunksOf, groupByQueue, moveBatches, type RedisSession, serverTimeMs } from '../session.ts'
-import { expireDeadlines } from './ack.ts'
 import { WAITING_STATE_LETTERS } from './list-queue.ts'
 
 const CANCEL_OUTCOMES: Readonly<Record<string, CancelOutcome | 'damaged'>> = {
@@ -137,83 +122,6 @@ export interface ControlContext {
   readonly registry: QueueRegistry
   readonly onReady: (queue: string) => void
 }
-
-/** Runs one bounded round of maintenance over all queues. */
-export async function maintain(
-  { session, registry, onReady }: ControlContext,
-  request: Request<'store.maintain'>,
-  trim: Trim,
-): Promise<Reply<'store.maintain'>> {
-  const { limit, retentionCounts, pruneUntil = Number.MAX_SAFE_INTEGER } = request
-  if (request.isContinuation !== true) trim.restart()
-  let hasMoreSurplus = false
-  const total = { pruned: 0, outputsDropped: 0, promoted: 0, deadlined: 0, more: false }
-  const deferred: QueueType[] = []
-  const unknownTypeIds: JobId[] = []
-  const deadlinedIds: JobId[] = []
-  for (const queue of await registry.listAvailable()) {
-    const remainingLimit = limit - total.pruned - total.outputsDropped
-    if (remainingLimit <= 0) {
-      total.more = true
-      break
-    }
-    const previousDeadCount = deadlinedIds.length + unknownTypeIds.length
-    const reply = await session.runFinishing('queue_maintain', queue, [
-      Math.min(remainingLimit, BATCH.acks),
-      pruneUntil,
-    ])
-    const [pruned = 0, outputsDropped = 0, promoted = 0, ...flags] = listOf(reply).map(numberOf)
-    const [hasMore, hasPassedDeadline, hasParked, isKeyed, hasReleasedFollowUp, hasSequences] = flags.map(
-      (flag) => flag === 1,
-    )
-    total.pruned += pruned
-    total.outputsDropped += outputsDropped
-    total.promoted += promoted
-    total.more ||= hasMore || promoted >= PROMOTED_MAX
-    if (promoted > 0 || hasReleasedFollowUp) onReady(queue)
-    // One queue at a time has an unfinished scan, which bounds the duration of a call and the memory of the scans.
-    const counts = countsIn(retentionCounts, queue)
-    if (counts !== null && !hasMoreSurplus) {
-      const trimmed = await runCalls(trim.run(queue, counts, remainingLimit - pruned - outputsDropped, pruneUntil))
-      total.pruned += trimmed.removed
-      hasMoreSurplus = trimmed.more
-      total.more ||= hasMoreSurplus
-    }
-    if (hasPassedDeadline) {
-      const expired = await expireDeadlines(session, queue, deadRetentionIn(request, queue))
-      total.deadlined += expired.length
-      deadlinedIds.push(...expired)
-      total.more ||= expired.length >= BATCH.deadLetters
-    }
-    // Parked jobs wait for their concurrency key, or for a worker that has a handler for their type.
-    if (hasParked) {
-      const unknown = await maintainTypes(session, queue, request, limit - unknownTypeIds.length)
-      deferred.push(...unknown.types)
-      unknownTypeIds.push(...unknown.dead)
-      total.more ||= unknown.dead.length >= BATCH.deadLetters
-    }
-    if (isKeyed && (await maintainKeys(session, queue))) total.more = true
-    if (hasSequences && (await maintainSequences(session, queue, onReady))) total.more = true
-    // Dead-lettering a job can unblock the next job of its partition, or the follow-up with its debounce key.
-    const hasDeadLettered = deadlinedIds.length + unknownTypeIds.length > previousDeadCount
-    if ((session.isTopic(queue) && (await repairTopic(session, queue))) || hasDeadLettered) onReady(queue)
-  }
-  if (!total.more) await registry.dropUnused(await serverTimeMs(session))
-  return {
-    ...total,
-    ...(deadlinedIds.length > 0 && { deadlinedIds: deadlinedIds.sort() }),
-    ...(deferred.length > 0 && { deferred: deferred.slice(0, DEFERRED_TYPES_MAX) }),
-    ...(unknownTypeIds.length > 0 && { unknownTypeIds }),
-    ...session.dependencyQueues.takeFinished(),
-  }
-}
-
-/** Returns true if a partition had lost its head and can now continue. */
-const repairTopic = async (session: RedisSession, topic: string): Promise<boolean> =>
-  numberOf(await session.run('topic_repair', topic, [BATCH.leases])) > 0
-
-/** The most jobs that `queue_maintain.lua` promotes from each of `scheduled` and `retrying`. */
-const PROMOTED_MAX = 500
 
 export async function health(
   session: RedisSession,

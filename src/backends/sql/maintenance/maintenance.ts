@@ -21,7 +21,7 @@ import { FINISH_DEFAULTS } from '../jobs/finish.ts'
 import { maintainKeys } from '../limits/keys/key-change.ts'
 import { endPauses, type PolicyDialect } from '../limits/policy.ts'
 import type { QueueRow } from '../limits/policy-row.ts'
-import { atomically, byQueue, change, type Plan, type Row, read, together } from '../plan.ts'
+import { atomically, byQueue, change, concurrently, type Plan, type Row, read, together } from '../plan.ts'
 import { queueAndType, skipLocked, unlessLocked } from '../skip-locked.ts'
 import { pruneFeed } from '../streams/group.ts'
 import { listTopics, moveLate, readyHeads } from '../topics/topic.ts'
@@ -63,7 +63,7 @@ export function* maintain(
   const topics = queues.some(({ is_topic }) => is_topic === 1) ? yield* listTopics() : []
   // A policy change that raced with a topic's registration may have overwritten the topic's limiter.
   yield* unlessLocked('close topics', () => change('topic_close', byQueue(topics.map(({ queue }) => queue))))
-  for (const topic of topics) yield* unlessLocked('repartition', () => moveLate(topic), topic.queue)
+  yield* concurrently(topics, (topic) => unlessLocked('repartition', () => moveLate(topic), topic.queue))
   const waitingTypes = [...(yield* deferredTypes(queues)), ...(yield* typesOfWaitingHeads(topics, HEAD_WAITS_MS))]
   const deferred = waitingTypes.slice(0, DEFERRED_TYPES_MAX)
   // Only a queue with a policy row or a topic can have jobs of unhandled types, so the time is not needed otherwise.

@@ -2,7 +2,7 @@
 
 import type { Reply, Request } from '../../../protocol/index.ts'
 import { keyWithLabels, listDeferredTypes } from '../../jobs/deferred-types.ts'
-import { atomically, change, defer, type Plan, read } from '../../plan.ts'
+import { atomically, change, concurrently, defer, type Plan, read } from '../../plan.ts'
 import { unlessLocked } from '../../skip-locked.ts'
 import type { Fence, PolicyDialect } from '../policy.ts'
 import { type QueueRow, storedLimits } from '../policy-row.ts'
@@ -55,8 +55,7 @@ export function* maintainKeys(
   // An enqueue that saw a fair queue can commit after the queue has become an ordinary one again.
   // @guard sql-late-hint-reopens-keys
   for (const { queue } of yield* read<{ queue: string }>('hint_queues', [{}])) keyedQueues.add(queue)
-  let hasMore = false
-  for (const queue of keyedQueues) {
+  const results = yield* concurrently([...keyedQueues], (queue) => {
     // Claims on this queue wait for the batch, so it is no larger than theirs.
     const request = { queue, keysMax: KEYS_PER_BATCH, expiredMax: Math.min(limit, KEYS_PER_BATCH) }
     const plan = function* (): Plan<boolean | null> {
@@ -65,7 +64,7 @@ export function* maintainKeys(
       yield* atomically(() => serveByKey(queue, fence))
       return yield* indexKeys(request)
     }
-    if ((yield* unlessLocked('maintain keys', plan, queue)) === true) hasMore = true
-  }
-  return hasMore
+    return unlessLocked('maintain keys', plan, queue)
+  })
+  return results.includes(true)
 }
