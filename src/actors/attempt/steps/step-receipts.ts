@@ -59,7 +59,7 @@ export class StepReceipts {
 
   /** Records a debounced input. Returns true if the step has sent this input before, and no other. */
   #markInput(step: string, marker: string, digest: string): boolean {
-    if (!this.#mayFlushEarly) return false
+    if (!this.#checkpoints.cache.hasSpareBookkeeping) return false
     const earlier = this.#checkpoints.cache.receipts.get(marker)
     if (earlier === undefined) this.#add(step, marker, digest)
     else if (earlier !== digest && earlier !== SEVERAL_INPUTS) {
@@ -70,17 +70,13 @@ export class StepReceipts {
     return earlier === digest
   }
 
-  /** Half of the bookkeeping capacity is reserved for the ends of attempts, where receipts matter most. */
-  get #mayFlushEarly(): boolean {
-    return this.#checkpoints.cache.bookkeepingFullness < 0.5
-  }
-
   #add(step: string, key: string, value: string): void {
     const { cache, owner } = this.#checkpoints
     if (owner.isOver) return
     cache.receipts.set(key, value)
     this.#unwritten.set(step, (this.#unwritten.get(step) ?? new Set<string>()).add(key))
-    if (this.#mayFlushEarly) this.#timer ??= owner.env.timers.set(() => void this.flush(), this.#flushMs, true)
+    if (this.#checkpoints.cache.hasSpareBookkeeping)
+      this.#timer ??= owner.env.timers.set(() => void this.flush(), this.#flushMs, true)
   }
 
   /** Resolves when the enqueues in flight have their receipts, or returns null if there are none. */

@@ -110,9 +110,9 @@ export function safeResumeSuite({ harness }: SuiteContext): void {
       for (const name of ["hook 'alert'", "'charge', 'refund', 'apology'"]) expect(message).toContain(name)
   })
 
-  it('does not retry a step whose refund was interrupted in every attempt', async () => {
+  it.each([1, 2])('does not retry a step whose refund was interrupted in each of %i attempts', async (attempts) => {
     const hf = await harness().connect()
-    const hasty = defineJob('hasty', { retry: retry.immediate(2) })
+    const hasty = defineJob('hasty', { retry: retry.immediate(attempts) })
     const effects = new Set<string>()
     let isDown = true
     const perform = (name: string) => () => {
@@ -134,6 +134,32 @@ export function safeResumeSuite({ harness }: SuiteContext): void {
     await drain(hf, { handlers })
     expect([...effects]).toEqual(['refund'])
     expect((await hf.redrive(id)).errors[0]?.message).toContain("ran 'refund' after its failure")
+  })
+
+  it.each([{}, { retry: retry.none() }])('records a refund before it starts, after a step with %j', async (options) => {
+    const hf = await harness().connect()
+    const single = defineJob('single', { retry: retry.none() })
+    const calls: string[] = []
+    let isDown = true
+    const handlers = [
+      handle(single, async (_, ctx) => {
+        const ship = () => (isDown ? Promise.reject(new Error('down')) : calls.push('ship'))
+        await ctx.step('ship', ship, options).catch(async (error) => {
+          await ctx.step('refund', async () => {
+            calls.push('refund')
+            // Nothing that the worker writes from here on is stored, as after a crash.
+            if (isDown) await hf.cancel(ctx.recordId, { force: true })
+          })
+          throw error
+        })
+      }),
+    ]
+    const { id } = await hf.enqueue(single, null)
+    await drain(hf, { handlers })
+    isDown = false
+    await hf.replay(id, { resume: true })
+    await drain(hf, { handlers })
+    expect(calls).toEqual(['refund', 'refund'])
   })
 
   it('fails a job that returns without its last step, until it gets afterHook', async () => {
