@@ -11,8 +11,9 @@ import {
   retry,
 } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { codeOf } from '../../../support/event.ts'
-import { over } from '../../../support/faulty-backend.ts'
+import { losingReplies, over } from '../../../support/faulty-backend.ts'
 import { followOrders } from '../../../support/redriven-orders.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
 
@@ -196,6 +197,52 @@ export function firstIdSuite({ harness }: SuiteContext): void {
       expect((await hf.explain(id))?.suggestedAction).toContain('cancelled')
       const replay = await hf.replay(id, { resume: true })
       expect([await hf.cancel(id), (await hf.get(replay.id))?.state]).toEqual(['cancelled', 'cancelled'])
+    })
+
+    describe.each(['a job', 'a graph'])('during the redrive of %s', (shape) => {
+      /** Redrives two orders. One of them is cancelled just before the first store call that `isMoment` selects. */
+      async function cancelledBefore(isMoment: (type: MessageType, request: string, id: string) => boolean, loses = 0) {
+        const hf = await harness().connect()
+        const [other, { id }] = [await hf.enqueue(order, 'other'), await hf.enqueue(order, 'cancelled', KEY)]
+        if (shape === 'a graph') {
+          await hf.enqueue(order, 'other', { after: [other.id] })
+          await hf.enqueue(order, 'cancelled child', { after: [id] })
+        }
+        await run(hf, fail)
+        const answers: Promise<string>[] = []
+        let lost = 0
+        const operator = await harness().connect({
+          wrap: (backend) => {
+            const racing = over(backend, {
+              async call(type, request) {
+                if (answers.length === 0 && isMoment(type, JSON.stringify(request), id)) answers.push(hf.cancel(id))
+                await answers[0]
+                return backend.call(type, request)
+              },
+            })
+            return losingReplies(racing, (type) => type === 'job.enqueue' && answers.length > 0 && lost++ < loses)
+          },
+        })
+        const result = await operator.redrive([other.id, id])
+        expect(await Promise.all(answers)).toEqual(['already_terminal'])
+        const shipped = new Set<unknown>()
+        await run(hf, (input) => void shipped.add(input))
+        expect([...shipped]).toEqual(['other'])
+        return { result, state: (await byKey(hf))?.state }
+      }
+
+      it('prevents a new job that is still being planned', async () => {
+        const outcome = await cancelledBefore((type) => type === 'job.steps')
+        expect(outcome).toMatchObject({ state: 'dlq', result: { done: 1, skipped: 1, failed: 0 } })
+      })
+
+      it.each([0, 1])('stops a new job that is being stored, with %i lost replies', async (loses) => {
+        const outcome = await cancelledBefore(
+          (type, request, id) => type === 'job.enqueue' && request.includes(id),
+          loses,
+        )
+        expect(outcome).toMatchObject({ state: 'cancelled', result: { failed: 0 } })
+      })
     })
   })
 }
