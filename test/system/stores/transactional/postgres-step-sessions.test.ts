@@ -187,7 +187,7 @@ it('ends only the step whose lease is over, also if it waits for a lock', async 
   await waitsForLock(lost.pid)
   await expire(lost)
   await reapAfterSilence(hf)
-  expect((await waiting).code).toBe('57P01')
+  expect((await within(waiting, 'the waiting statement fails')).code).toBe('57P01')
   expect(await live.finish()).toBe('committed')
 })
 

@@ -9,6 +9,7 @@ import type { BackendOptions } from '#dist/src/backends/backend.js'
 import type { MessageType, Reply, Request, StoredJob } from '#dist/src/backends/protocol/index.js'
 import { RedisBackend } from '#dist/src/backends/redis/backend.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
+import { maintainSequences } from '#dist/src/backends/redis/sequences/sequences.js'
 import type { ServerClock } from '../../../support/clock/server-clock.ts'
 import { storeOptions } from '../../../support/store-options.ts'
 import { type Answers, likewise, type Subject } from '../model/store/store-pair.ts'
@@ -28,6 +29,11 @@ export interface RedisSubject extends Subject {
   close(): Promise<void>
 }
 
+/** Only Redis may have to rebuild an index of sequences. Maintenance would ask for more rounds until that is done. */
+async function indexSequences({ session, registry }): Promise<void> {
+  for (const queue of await registry.listAvailable()) while (await maintainSequences(session, queue, () => undefined));
+}
+
 /** Opens a fresh namespace and resets the clock to `START_MS`. */
 export async function openSubject(url: string, clock: ServerClock): Promise<RedisSubject> {
   clock.freeze(START_MS)
@@ -38,7 +44,10 @@ export async function openSubject(url: string, clock: ServerClock): Promise<Redi
     clock,
     hasTopics: true,
     defersTicks: true,
-    call: (type, request) => backend.call(type, request),
+    async call(type, request) {
+      if (type === 'store.maintain') await indexSequences(backend.parts.store)
+      return backend.call(type, request)
+    },
     excuse,
     isBehind,
     close: () => backend.close(),
