@@ -46,7 +46,11 @@ export async function prepareLibrary(project: string) {
 
   async function start(env: Readonly<Record<string, string>> = {}): Promise<void> {
     const PATH = `${bin}${delimiter}${process.env.PATH}`
-    server = startNode([SERVER], { cwd: project, env: { ...settings, PATH, ...env }, detached: true })
+    server = startNode([SERVER], {
+      cwd: project,
+      env: { ...settings, PATH, ADMIN_PASSWORD: 'test', ...env },
+      detached: true,
+    })
     await server.said(base)
   }
 

@@ -30,7 +30,7 @@ beforeAll(async () => {
 afterAll(() => browser?.close())
 
 async function openPage(base: string): Promise<Page> {
-  const page = await browser.newPage()
+  const page = await browser.newPage({ httpCredentials: { username: 'admin', password: 'test' } })
   const problems: string[] = []
   page.setDefaultTimeout(180_000)
   watchRequests(page.context(), base, (problem) => problems.push(problem))
