@@ -6,6 +6,8 @@
  * 2. Enqueue the hook job, with a derived id and a deduplication key.
  * 3. Register `HOOK_ENQUEUED_MARKER` on the finished job.
  * 4. Unpin the finished job, so that retention applies to it.
+ *
+ * A failover can lose step 2 and keep step 3, so the steps start again if the server has changed in between.
  */
 
 import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
@@ -78,13 +80,23 @@ export class HookTrigger implements TriggerHandler {
       else if (hook === null) unpin([source.id], 1)
       else pending.push({ source, hook })
     }
+    const { serverChanges } = backend
     const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook, mayTransfer)))
     const sources = pending.map(({ source }) => source)
-    const enqueued = sources.filter((_, index) => isStored[index]).map(({ id }) => id)
+    if (backend.serverChanges !== serverChanges) return sources
+    const enqueued = pending.filter((_, index) => isStored[index])
     if (enqueued.length > 0) {
-      const dependencies = enqueued.map((parent) => ({ parent, child: HOOK_ENQUEUED_MARKER }))
-      await backend.ask('dependency.create', { dependencies })
-      unpin(enqueued, 2)
+      const dependencies = enqueued.map(({ source }) => ({ parent: source.id, child: HOOK_ENQUEUED_MARKER }))
+      const { parents } = await backend.ask('dependency.create', { dependencies })
+      // The marker has reached the new server, so no later run would enqueue the hook job there.
+      if (backend.serverChanges !== serverChanges) {
+        const stillFailed = enqueued.filter(({ source }, index) => parents[index]?.state === source.state)
+        await Promise.all(stillFailed.map(({ source, hook }) => this.#enqueue(source, hook, true)))
+      }
+      unpin(
+        dependencies.map(({ parent }) => parent),
+        2,
+      )
     }
     return sources.filter((_, index) => !isStored[index])
   }

@@ -17,7 +17,6 @@ import {
   type ParentNotification,
   type ParentStatus,
   type Reply,
-  type Request,
 } from '../../../backends/protocol/index.ts'
 import { queueOf } from '../../../backends/shared/retention.ts'
 import { delay, type Timers } from '../../../core/clock.ts'
@@ -43,7 +42,6 @@ export interface DependencyResolverOptions {
   readonly onFinished: (id: JobId, state: 'cancelled' | 'dlq', failure: Failure) => void
 }
 
-type Notified = Request<'dependency.due'>['notified'][number]
 type ExpiringParent = Reply<'dependency.due'>['expiring'][number]
 
 /** A parent whose children had all finished when they were read. */
@@ -79,7 +77,9 @@ export class DependencyResolver {
   /** Finished parents whose children still have to be notified. */
   #finishedParents: FinishedParent[] = []
   /** Notifications that were sent, and that the next `dependency.due` call confirms to the store. */
-  #notified: Notified[] = []
+  #notified: FinishedParent[] = []
+  /** The value of `serverChanges` before the oldest of these notifications. */
+  #notifiedOn = 0
   /** Parents that no child needs any more. The next `dependency.due` call lets retention delete them. */
   #unusedParents: UnusedParent[] = []
   /** The triggers that have failed in this round, by job. Only `notify` and `processDue` run them again. */
@@ -255,6 +255,7 @@ export class DependencyResolver {
       size: BATCH_SIZE,
     })
     const parents = this.#finishedParents.splice(0, batch.length)
+    if (this.#notified.length === 0) this.#notifiedOn = this.#options.backend.serverChanges
     const notifications: ParentNotification[] = []
     const triggers: FiredTrigger[] = []
     for (const finished of parents)
@@ -287,7 +288,8 @@ export class DependencyResolver {
   async #confirmAndFetchDue(): Promise<void> {
     // Other processes may be about to send their own notifications, so ask for more only when necessary.
     const shouldFetchMore = this.#isDue || this.#notified.some(({ children }) => children.length >= CHILDREN_MAX)
-    const notified = this.#notified.splice(0).map(({ parent, children }) => ({ parent, children }))
+    const sent = this.#notified.splice(0)
+    const notified = sent.map(({ parent, children }) => ({ parent, children }))
     const unused = this.#unusedParents.splice(0, 2 * BATCH_SIZE)
     const request = {
       notified,
@@ -297,6 +299,7 @@ export class DependencyResolver {
     }
     this.#isDue = false
     const { pendingParents, polls, expiring } = await this.#options.backend.ask('dependency.due', request)
+    if (this.#options.backend.serverChanges !== this.#notifiedOn) await this.#repeatAfterFailover(sent)
     const newParents = this.#withoutFailedTriggers(pendingParents)
     this.#finishedParents.push(...newParents)
     // A page that has only failing triggers would be returned again and again.
@@ -308,6 +311,19 @@ export class DependencyResolver {
     if (expiring.length === 0) return
     const unusedParents = await this.#findUnused(expiring, isTerminal)
     this.#unusedParents.push(...unusedParents)
+  }
+
+  /** The new server has their confirmation, but may have lost the notifications and the work of the triggers. */
+  async #repeatAfterFailover(sent: readonly FinishedParent[]): Promise<void> {
+    const { backend } = this.#options
+    // The same call may have let the store forget these children.
+    const all = sent.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
+    const states = new Map<JobId, JobState | undefined>()
+    for (const dependencies of batchesOf(all, BATCH_SIZE)) {
+      const { parents } = await backend.ask('dependency.create', { dependencies })
+      for (const [index, { parent }] of dependencies.entries()) states.set(parent, parents[index]?.state)
+    }
+    this.#finishedParents.push(...sent.filter(({ parent, state }) => states.get(parent) === state))
   }
 
   /** Builds the notification for one child. A parent without a state is missing from the store. */

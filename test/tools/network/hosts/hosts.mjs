@@ -72,7 +72,11 @@ export class Host {
 
   /** Returns the two ports of each TCP connection in this state, such as `established`. */
   async connections(state) {
-    const lines = (await this.run(['ss', '-Htn', 'state', state])).split('\n').filter(Boolean)
+    // Powering off also kills this command.
+    const output = await this.run(['ss', '-Htn', 'state', state]).catch((error) =>
+      this.isGone ? '' : Promise.reject(error),
+    )
+    const lines = output.split('\n').filter(Boolean)
     return lines.map((line) => {
       const [port, peerPort] = [...line.matchAll(/:(\d+)/g)].map(([, digits]) => Number(digits))
       return { port, peerPort }
