@@ -36,6 +36,8 @@ end
 -- Removes the child's member and returns its next status. Returns nil if the child is up to date or unknown. A child is
 -- notified twice if its parent fails and a replay (a new job that runs the parent again) then completes.
 local function take_next_status(id, parent, child)
+  -- A failover has lost the outcome that the child was notified of. The child must still learn of the next one.
+  if parent.state == ParentState.UNFINISHED then return nil end
   if redis.call('ZREM', Key.children, id .. ChildStatus.UNNOTIFIED .. child) == 1 then return ChildStatus.NOTIFIED end
   if not parent_side.has_flag(parent, ParentFlag.RESOLVED_BY_REPLAY) then return nil end
   local knew_of_failure = redis.call('ZREM', Key.children, id .. ChildStatus.NOTIFIED .. child) == 1

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { defineJob, handle, handleBatch, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { HOOK_TRIGGER } from '#dist/src/core/hooks.js'
 import { eventually, gate } from '../../support/event.ts'
 import { charge, decline, NO_RETENTION, refund, restock, runHooks } from '../../support/hooks.ts'
 import { claimOne } from '../../support/protocol.ts'
@@ -32,6 +33,16 @@ export function hookCausesSuite({ harness }: SuiteContext): void {
       ])
       expect(await runHooks(hf)).toEqual([])
       expect([await hf.get(failed.id), await hf.get(completed.id)]).toEqual([null, null])
+    })
+
+    it('runs a hook whose trigger was confirmed for an outcome that a failover has lost', async () => {
+      // The end of its retention would also run the trigger.
+      const hf = await harness().connect()
+      const { id } = await hf.enqueue(charge, 1)
+      const notified = [{ parent: id, children: [HOOK_TRIGGER] }]
+      await (await harness().raw()).call('dependency.due', { notified, forget: [], limit: 0 })
+      await hf.cancel(id)
+      expect(await runHooks(hf)).toMatchObject([{ hook: 'restock', id }])
     })
 
     it('runs onDead after a crash loop and after a missed deadline', async () => {
