@@ -115,6 +115,14 @@ it.each([
   expect(await failOver()).toMatchObject({ state: 'completed', output: [10, 20] })
 })
 
+it('continues a call that has lost its first checkpoint, but not the later ones', async () => {
+  const { failOver } = await callerOnLosingStore(
+    (type, request) =>
+      isSignal(type) || (type === 'job.update' && request.includes('subJobs') && !request.includes('isEnqueued')),
+  )
+  expect(await failOver()).toMatchObject({ state: 'completed', output: [10, 20] })
+})
+
 it('resumes a caller although a worker that has missed the failover holds the other locks', async () => {
   const { failOver, replaceFirstWorkerDuringFailover } = await callerOnLosingStore(isSignal)
   await replaceFirstWorkerDuringFailover()
