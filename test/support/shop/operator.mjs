@@ -16,6 +16,8 @@ const REMEDIES = [
   [/allowMissingParents/, (hf, id) => replay(hf, id, { allowMissingParents: true })],
   // Another call was faster.
   [/the job does not exist|only a dead letter can be redriven/, null],
+  // A failover has lost the job's failure since the operator listed it.
+  [/only a finished job can be replayed/, null],
 ]
 
 async function follow(hf, { id, code, message }) {
