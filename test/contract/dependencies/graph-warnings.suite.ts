@@ -165,17 +165,17 @@ export function graphWarningsSuite({ harness }: SuiteContext): void {
       expect(warnings).toMatchObject([{ code: 'REPLAY_CHILD_MISSING', job_id: parent.id, child_id: child.id }])
     })
 
-    it('with children does not create a deleted replay of a descendant again', async () => {
+    it.each([{}, { resume: true }])('with children and %o does not recreate a deleted replay', async (options) => {
       const { hf, warnings } = await connect()
       const handlers = [handle(parentJob, () => Promise.reject(new PermanentError('down')))]
       const parent = await hf.enqueue(parentJob, 1)
       await hf.enqueue(childJob, null, { after: parent })
       await hf.runUntilEmpty({ handlers })
-      const replay = await hf.replay(parent.id, { children: true })
+      const replay = await hf.replay(parent.id, { children: true, ...options })
       const [child] = (await hf.list({ type: childJob.type, state: 'waiting' })).jobs
       await hf.remove(child.id)
       await hf.runUntilEmpty({ handlers })
-      await hf.replay(replay.id, { children: true })
+      await hf.replay(replay.id, { children: true, ...options })
       expect(await hf.get(child.id)).toBeNull()
       expect(warnings).toMatchObject([{ code: 'REPLAY_CHILD_MISSING', job_id: replay.id, child_id: child.id }])
     })
