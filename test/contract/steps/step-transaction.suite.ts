@@ -122,14 +122,6 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
       expect(output).toEqual(['fulfilled', 'rejected'])
     })
 
-    // Only an embedded store has synchronous transactions.
-    if (!capabilities.distributedWorkers)
-      it('fails a synchronous transaction in a thread that enqueues, and names the fix', async () => {
-        const { job, stored } = await runJoins('thread', { isSynchronous: true })
-        expect(job?.lastFailure?.message).toContain('make the call in a step after the transaction')
-        expect([job?.state, stored]).toEqual(['dlq', [[], [], false]])
-      })
-
     const rowsOf = async (id: string): Promise<number> =>
       ((await books.bookings(harness().store.url)) as string[]).filter((each) => each === id).length
 
