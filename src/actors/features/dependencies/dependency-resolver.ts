@@ -313,10 +313,10 @@ export class DependencyResolver {
     this.#unusedParents.push(...unusedParents)
   }
 
-  /** The new server has their confirmation, but may have lost the notifications and the work of the triggers. */
+  /** Repeats notifications and triggers, because a failover may have lost them but kept their confirmation. */
   async #repeatAfterFailover(sent: readonly FinishedParent[]): Promise<void> {
     const { backend } = this.#options
-    // The same call may have let the store forget these children.
+    // The confirming call may also have unregistered these children.
     const all = sent.flatMap(({ parent, children }) => children.map((child) => ({ parent, child })))
     const states = new Map<JobId, JobState | undefined>()
     for (const dependencies of batchesOf(all, BATCH_SIZE)) {
