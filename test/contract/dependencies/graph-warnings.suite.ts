@@ -179,5 +179,25 @@ export function graphWarningsSuite({ harness }: SuiteContext): void {
       expect(await hf.get(child.id)).toBeNull()
       expect(warnings).toMatchObject([{ code: 'REPLAY_CHILD_MISSING', job_id: replay.id, child_id: child.id }])
     })
+
+    it.each([
+      [false, true],
+      [false, true, true],
+      [true, false, true],
+    ])('a redrive does not recreate a descendant that was deleted after a plain replay (%#)', async (...redrives) => {
+      const { hf, warnings } = await connect()
+      const handlers = [handle(parentJob, () => Promise.reject(new PermanentError('down')))]
+      const waitingChildren = async () => (await hf.list({ type: childJob.type, state: 'waiting' })).jobs
+      let { id } = await hf.enqueue(parentJob, 1)
+      await hf.enqueue(childJob, null, { after: id })
+      for (const isRedrive of redrives) {
+        await hf.runUntilEmpty({ handlers })
+        await (isRedrive ? hf.redrive(id) : hf.replay(id, { children: true }))
+        id = (await hf.list({ type: parentJob.type, state: 'ready' })).jobs[0].id
+        if (!isRedrive) await hf.remove((await waitingChildren())[0].id)
+      }
+      expect(await waitingChildren()).toEqual([])
+      expect(warnings).toContainEqual(expect.objectContaining({ code: 'REPLAY_CHILD_MISSING' }))
+    })
   })
 }
