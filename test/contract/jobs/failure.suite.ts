@@ -25,6 +25,12 @@ export function failureSuite({ harness }: SuiteContext): void {
   }
 
   describe('failure', () => {
+    it.each(['/Zm9v', '12/Zm9v', 'a@b/c:d'])('masks the unencoded password %s of a database URL', async (password) => {
+      const error = new Error(`cannot reach postgres://app:${password}@db/shop`)
+      const { job } = await runOnce(await harness().connect(), error)
+      expect(job?.lastFailure?.message).toBe('cannot reach postgres://***@db/shop')
+    })
+
     // Guarantees: F4.
     it('dead-letters a job with invalid input after one attempt, without calling the handler', async () => {
       const hf = await harness().connect()

@@ -8,6 +8,12 @@ const mask = (text: string): string => maskedStart(text, text.length)
 
 it.each([
   ["postgres://app:a/b?c#d'e@db/shop", 'postgres://***@db/shop'],
+  ['postgres://app:/Zm9v+YmFy@db/shop', 'postgres://***@db/shop'],
+  ['rediss://:12/ab:c@d/e@cache:6379/0', 'rediss://***@cache:6379/0'],
+  ['mongodb+srv://app:7#a@db/shop', 'mongodb+srv://***@db/shop'],
+  ['postgres://app:1/a@db/shop?password=b@c', 'postgres://***@db/shop?password=***'],
+  ['redis://:1/a@one|redis://:2/b@two', 'redis://***@one|redis://***@two'],
+  ['https://app:+a/b@proxy', 'https://***@proxy'],
   ['redis://:p@ss@cache:6379', 'redis://***@cache:6379'],
   ['https://token@git.example.org/a.git', 'https://***@git.example.org/a.git'],
   ['http://CORP\\ada@corp:a,b@proxy', 'http://***@proxy'],
@@ -23,6 +29,8 @@ it.each([
 
 it.each([
   'http://localhost:4873/@scope/name',
+  'postgres://db:5432/shop?user=app@server',
+  'file://C:/app/node_modules/@scope/name',
   'http://[::1]:80/@scope/name',
   'https://example.org/?to=a@example.org',
   'Acme,https://example.org,ada@example.org',
@@ -68,10 +76,10 @@ it('leaves no part of a password at the cut of a long text', () => {
 })
 
 // A pattern that takes quadratic time would need hours for these.
-it.each(['a', 'a://', 'a://b:c', 'a://b:c/', ':', ',', '@', '1', '?token', 'authorization: ', '\\'])(
+it.each(['a', 'a://', 'a://b:c', 'a://b:c/', 'redis://b:', ':', ',', '@', '1', '?token', 'authorization: ', '\\'])(
   'masks many times %s',
   (unit) => {
-    for (const start of ['', 'a://', 'a://b:', '?token='])
+    for (const start of ['', 'a://', 'a://b:', 'redis://b:', '?token='])
       expect(mask(`${start}${unit.repeat(200_000)} a://b:QQ@c`)).not.toContain('Q')
   },
 )
