@@ -4,6 +4,7 @@
  */
 import { toFailure } from '../src/core/failure.ts'
 import { PRELOAD_REPORT_MS } from '../src/core/node-flags.ts'
+import { isContained } from '../src/core/steps/stray-rejections.ts'
 import type { CrashMessage } from './member-protocol.ts'
 
 type UncaughtEvent = 'uncaughtException' | 'unhandledRejection'
@@ -53,6 +54,7 @@ export class UncaughtErrors {
     const interceptor: Emit = (event, ...args) => {
       const notify = (): boolean => emit.call(process, event, ...args)
       if (!this.isEnabled || this.#isIntercepting || !Object.hasOwn(this.#preloaded, event)) return notify()
+      if (event === 'unhandledRejection' && isContained(args[0])) return notify()
       this.#isIntercepting = true
       try {
         return event === 'unhandledRejection' ? this.#onRejection(notify) : this.#onException(notify, args)

@@ -81,6 +81,8 @@ export function rightResultsSuite({ harness, column }: SuiteContext): void {
       ['forEachCallsLate', ['late']],
       // A thread never settles such a step.
       ['siblingCleansUp', place === 'inline' ? ['finally'] : []],
+      ['forEachCleansUpSlowly', place === 'inline' ? ['survived'] : []],
+      ['forEachWrapsError', place === 'inline' ? ['survived'] : []],
     ])('survives a step that outlives a handler without the workflow option (%s)', async (name, expected) => {
       const { hf, id, handler, effects } = await start('plain', name)
       // The worker must outlive the job, because it ends its threads when it stops.

@@ -63,6 +63,24 @@ const fanningOut =
     return results.join()
   }
 
+/** The step outlives the handler, and its callback awaits I/O before it throws. */
+const abandoning =
+  (rethrown) =>
+  async (ctx, { note }) => {
+    await ctx.step('fails', () => Promise.reject(new PermanentError('no'))).catch(() => null)
+    void (async () => {
+      try {
+        await ctx.step('slow', ({ signal }) => setTimeout(60_000, null, { signal }))
+      } catch (error) {
+        await setImmediate()
+        // Node reports the rejection before this note is written.
+        void setImmediate().then(() => note('survived'))
+        throw rethrown(error)
+      }
+    })()
+    await ctx.step('done', () => null)
+  }
+
 const handlers = {
   compensates: compensating(),
   compensatesSnooze: compensating(new Snooze(1)),
@@ -196,6 +214,8 @@ const handlers = {
       await hangs('slow')
     })()
   },
+  forEachCleansUpSlowly: abandoning((error) => error),
+  forEachWrapsError: abandoning((cause) => new Error('upload failed', { cause })),
   async siblingCleansUp(ctx, { hangs, note }) {
     const upload = async () => {
       try {
