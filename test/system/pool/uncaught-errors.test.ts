@@ -90,6 +90,23 @@ const TWO_JOBS = `import { connect, defineJob, inThread, retry } from 'holdfast'
   }))
   console.log(JSON.stringify(outcomes))
   await hf.close()`
+/** Creates the file `sent-thread` or `sent-process` when the worker has sent the second job to a member. */
+const NOTE_SECOND_RUN = `import { subscribe } from 'node:diagnostics_channel'
+  import { writeFileSync } from 'node:fs'
+  import { MessagePort } from 'node:worker_threads'
+  function noteSecondRun(target, method, isRun, file) {
+    const send = target[method]
+    let runs = 0
+    target[method] = function (...args) {
+      const result = send.apply(this, args)
+      if (isRun(args[0]) && ++runs === 2) writeFileSync(file, '')
+      return result
+    }
+  }
+  noteSecondRun(MessagePort.prototype, 'postMessage', (message) => Array.isArray(message?.task), 'sent-thread')
+  subscribe('child_process', ({ process: child }) =>
+    queueMicrotask(() => child.send && noteSecondRun(child, 'send', ({ type }) => type === 'run', 'sent-process')))
+`
 const MEMBER = 'const member = String(process.hrtime.bigint());'
 
 it.concurrent("logs a rejection with the job's id, and gives the next job a new member", async () => {
@@ -99,10 +116,17 @@ it.concurrent("logs a rejection with the job's id, and gives the next job a new 
 })
 
 it.concurrent('gives the next job a new member if it was already sent when the rejection occurred', async () => {
-  // The blocked event loop lets the worker send the next job first. A slower worker passes too.
-  const late = `setImmediate(() => { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200); ${REJECT} })`
-  const job = `${MEMBER} export default (isFaulty) => { if (isFaulty) ${late}; return member }`
-  expect((await run(job, [IMPORT], '', TWO_JOBS)).outcomes).toMatchObject([{ members: 2 }, { members: 2 }])
+  // The tick follows the promise callbacks that send the result, and precedes every message. After a `setImmediate`, a
+  // member that has lost the CPU could receive the next job before the rejection.
+  const late = `queueMicrotask(() => process.nextTick(() => { while (!existsSync(sent)); ${REJECT} }))`
+  const job = `import { existsSync } from 'node:fs'
+    import { isMainThread } from 'node:worker_threads'
+    const sent = isMainThread ? 'sent-process' : 'sent-thread'
+    ${MEMBER} export default (isFaulty) => { if (isFaulty) ${late}; return member }`
+  expect((await run(job, [IMPORT], '', NOTE_SECOND_RUN + TWO_JOBS)).outcomes).toMatchObject([
+    { members: 2 },
+    { members: 2 },
+  ])
 })
 
 it.concurrent('fails the attempt after an exception, and ends a process without waiting for the report', async () => {
