@@ -1,6 +1,6 @@
 /**
  * Finds the groups of sub-jobs that unfinished callers are waiting for, and wakes the callers whose calls the store has
- * lost. It reads every unfinished job that has run.
+ * lost. It reads every unfinished job that has run, and lets the store skip a backlog of new jobs.
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
@@ -13,6 +13,8 @@ import { type Group, SUB_JOBS_SIGNAL_PREFIX, storedCalls } from '../../rules/ste
 /** A caller is not always suspended: it may run another step, or be about to run again. */
 const CALLER_STATES: readonly JobState[] = ['running', 'queued', 'retry_wait', 'scheduled']
 const PAGE_SIZE = 100
+/** A store may have to pass a large backlog to fill a page. */
+const PAGE_MS = 20
 
 interface OpenCalls {
   readonly groups: readonly Group[]
@@ -52,10 +54,10 @@ async function checkCaller(job: StoredJob, backend: BackendActor): Promise<OpenC
 
 /** Yields the groups of each caller, for one page of jobs at a time. A caller whose call was lost may have none. */
 export async function* waitingGroups(backend: BackendActor): AsyncGenerator<readonly (readonly Group[])[]> {
-  const query = { queue: null, type: null, states: CALLER_STATES, limit: PAGE_SIZE }
+  const query = { queue: null, type: null, states: CALLER_STATES, limit: PAGE_SIZE, timeLimitMs: PAGE_MS }
   let cursor: string | null = null
   do {
-    const page: Reply<'job.list'> = await backend.ask('job.list', { ...query, cursor })
+    const page: Reply<'job.list'> = await backend.ask('job.list', { ...query, startedHint: true, cursor })
     const calls = await Promise.all(page.jobs.filter(mayWaitForSubJobs).map((job) => checkCaller(job, backend)))
     yield calls.flatMap(({ groups, hasLostCall }) => (groups.length > 0 || hasLostCall ? [groups] : []))
     cursor = page.cursor

@@ -1,8 +1,9 @@
 /** Tests list filters, including those that the client applies, and exact cursor pagination. */
 import { defineJob, type Holdfast, handle, type JobRecord, type ListOptions } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import type { Reply } from '#dist/src/backends/protocol/index.js'
 import { codeOf } from '../../support/event.ts'
-import { claim } from '../../support/protocol.ts'
+import { claim, claimOne, release, retryIn, sendAck } from '../../support/protocol.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const task = defineJob<unknown>('task')
@@ -45,6 +46,30 @@ export function listSuite({ harness }: SuiteContext): void {
       expect(await idsOf({ since: between })).toEqual([plain.id, young.id])
       expect(await idsOf({ until: new Date(between) })).toEqual([old.id])
       expect(await hf.list({ since: between, key: 'none' })).toEqual({ jobs: [], cursor: null, looked: 3 })
+    })
+
+    // On SQL, more than 5,000 candidates take another path.
+    it.each([3, 5_100])('finds the jobs that have started behind a backlog of %i', async (backlog) => {
+      const [hf, raw] = [await harness().connect(), await harness().raw()]
+      const started = await many(hf, 4, () => 0)
+      const [released, delayed, failed] = [await claimOne(raw), await claimOne(raw), await claimOne(raw)]
+      await claimOne(raw, { leaseMs: 3_600_000 })
+      await sendAck(raw, release(released))
+      await sendAck(raw, { ...release(delayed), kind: 'release', started: true, delayMs: 3_600_000 })
+      await sendAck(raw, retryIn(failed, 3_600_000))
+      await many(hf, backlog, () => 1)
+      const states = ['running', 'queued', 'retry_wait', 'scheduled'] as const
+      const query = { queue: null, type: null, states, limit: 1_000, timeLimitMs: 0, startedHint: true } as const
+      const ids: string[] = []
+      let cursor: string | null = null
+      do {
+        const page: Reply<'job.list'> = await raw.call('job.list', { ...query, cursor })
+        ids.push(...page.jobs.map(({ id }) => id))
+        cursor = page.cursor
+      } while (cursor !== null)
+      expect(ids.slice(-4)).toEqual(started.map(({ id }) => id).reverse())
+      // Only a store with a server is checked for lost callers.
+      expect(ids).toHaveLength(raw.serverChanges === undefined ? 4 + backlog : 4)
     })
 
     it('returns each matching job once across pages while new jobs arrive', async () => {

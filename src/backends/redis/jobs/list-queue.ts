@@ -51,11 +51,14 @@ export interface Filter {
 export const isFiltering = ({ waitingStates, type }: Filter): boolean => waitingStates !== '' || type !== ''
 
 export function buildFilter(query: Request<'job.list'>): Filter {
-  const { states, type, isOldestFirst, metadataHint, sequenceHint } = query
+  const { states, type, isOldestFirst, metadataHint, sequenceHint, startedHint } = query
   const selectedStates = states ?? (Object.keys(SOURCES) as JobState[])
   const waitingStates = selectedStates.flatMap((state) => WAITING_STATE_LETTERS[state] ?? [])
+  const sources = new Set(selectedStates.flatMap((state) => [...SOURCES[state]]))
+  // A job never returns to `fifo` after a claim.
+  if (startedHint) sources.delete(Source.FIFO)
   return {
-    sources: [...new Set(selectedStates.flatMap((state) => [...SOURCES[state]]))].join(''),
+    sources: [...sources].join(''),
     waitingStates: waitingStates.length === Object.keys(WAITING_STATE_LETTERS).length ? '' : waitingStates.join(''),
     type: type ?? '',
     hint: metadataHint ?? '',

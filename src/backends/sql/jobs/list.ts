@@ -150,7 +150,7 @@ const scansArchive = ({ query, finishedStates }: Filter): boolean =>
 /** Returns the position of the next job that the scan would reach, plus one. */
 function* nextUpperBound(filter: Filter, before: number): Plan<number> {
   const bounds = { before, floor: 0, limit: 1 }
-  const { metadataHint: _hint, exceptTypes: _except, ...query } = { ...filter.query, type: null }
+  const { metadataHint: _hint, startedHint: _started, exceptTypes: _except, ...query } = { ...filter.query, type: null }
   const finishedStates = scansArchive(filter) ? TERMINAL_STATES : filter.finishedStates
   const live = yield* liveRows({ ...filter, query: { ...query, queue: null }, liveStates: null }, bounds)
   const archived = yield* archivedRows({ ...filter, query, finishedStates }, bounds)
@@ -225,6 +225,7 @@ function* liveRows(filter: Filter, bounds: Bounds): Plan<readonly JobRow[]> {
     queue: query.queue,
     type: query.type,
     hint: query.metadataHint ?? null,
+    epoch_min: query.startedHint ? 1 : 0,
     except_types: query.exceptTypes?.length ? JSON.stringify(query.exceptTypes) : null,
     states: liveStates && JSON.stringify(liveStates),
   }
