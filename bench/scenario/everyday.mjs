@@ -15,10 +15,10 @@ const ACK_WAIT_MS = 300
 const MAX_ACK_WAITS = 100
 const ACK_POLL_MS = 50
 const MEASURED_BACKLOGS = 3
-/** V8 is still compiling before 10,000 jobs. These also exceed the 32 MB that stay out of the Redis archive. */
-const WARM_UP_JOBS = 12_000
+/** V8 is still compiling before 10,000 jobs. The archive's code needs as many, after the 32 MB that stay in place. */
+const WARM_UP_JOBS = 24_000
 /** Keeps a run with tiny backlogs short. */
-const MAX_WARM_UP_BACKLOGS = 4
+const MAX_WARM_UP_BACKLOGS = 8
 
 const lower = (name) => ({ name, higherIsBetter: false })
 
