@@ -12,16 +12,24 @@ type Emit = (event: string, ...args: unknown[]) => boolean
 /** Receives a promise that has rejected with the error and has no handler. */
 type StrayListener = (promise: Promise<unknown>) => void
 
-/** Null stands for an error that was thrown after the handler had returned, and that nobody can act on. */
-const listenersByError = new WeakMap<object, StrayListener | null>()
-let installedEmit: unknown = null
+interface Interception {
+  /** Null stands for an error that was thrown after the handler had returned, and that nobody can act on. */
+  readonly listenersByError: WeakMap<object, StrayListener | null>
+  installedEmit: unknown
+}
+
+/** Shared by all copies of the package, which would otherwise wrap each other's function until the stack overflows. */
+const SHARED = Symbol.for('holdfast.strayRejections')
+const shared: Interception = Reflect.get(globalThis, SHARED) ?? { listenersByError: new WeakMap(), installedEmit: null }
+Reflect.defineProperty(globalThis, SHARED, { value: shared })
+const { listenersByError } = shared
 
 /** Call this before `error` is thrown into a handler's code. */
 export function containError(error: unknown, onStray: StrayListener | null): void {
   if (typeof error !== 'object' || error === null) return
   listenersByError.set(error, onStray)
   // Packages such as signal-exit replace `process.emit` with a function that skips later replacements.
-  if (process.emit !== installedEmit) interceptRejections()
+  if (process.emit !== shared.installedEmit) interceptRejections()
 }
 
 /** True if Holdfast handles an unhandled rejection. An application with a listener still hears of a failed step. */
@@ -40,7 +48,7 @@ function interceptRejections(): void {
   }
   process.emit = interceptor as typeof process.emit
   // A handler thread may wrap the function when it is assigned.
-  installedEmit = process.emit
+  shared.installedEmit = process.emit
 }
 
 function listenerOf(reason: unknown): StrayListener | null | undefined {

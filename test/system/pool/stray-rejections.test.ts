@@ -72,6 +72,28 @@ it('completes if the handler catches the error of the branch later', async () =>
   expect(await run(body)).toEqual(['caught'])
 })
 
+it('fails the job instead of suspending it, because the next run could miss the failure', async () => {
+  expect(await run(`[1].forEach(branch); await reported; await ctx.sleep('rest', '1h')`)).toEqual(['BAD_STEP'])
+})
+
+it('suspends the job once the handler has caught the error of the branch', async () => {
+  const body = `const sent = branch(); await reported; await sent.catch(() => {}); await ctx.sleep('rest', '1h')`
+  expect(await run(body)).toEqual([null])
+})
+
+it('wraps process.emit once for all copies of the package', async () => {
+  const body = `const copy = (await import('../node_modules/holdfast/dist/cjs/index.cjs')).default
+    await branch().catch(() => {})
+    const { emit } = process
+    const [hf, job] = [await copy.connect('memory:'), copy.defineJob('other')]
+    const fail = () => { throw new copy.PermanentError('bounced') }
+    await hf.enqueue(job, null)
+    const ran = await hf.runUntilEmpty({ handlers: [copy.handle(job, (_, other) => other.step('mail', fail))] })
+    await hf.close()
+    return ran === 1 && copy.PermanentError !== PermanentError && process.emit === emit`
+  expect(await run(body, ['inline'])).toEqual([true])
+})
+
 it("leaves a failed step to the application's listener", async () => {
   const body = `let heard; process.once('unhandledRejection', () => { heard = 'heard' }); branch(); await reported; return heard`
   expect(await run(body)).toEqual(['heard'])
