@@ -373,7 +373,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_idempotency_owner: ['key'],
     job_inherit: ['n9', 2, 1, 1, '', '{}\nj1', 3, '', '{}\nu', 'key', '"go"', 'j1'],
     job_key_holders: ['u\ntype\nkey', 't\ntype\nkey'],
-    job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest', '', '', ''],
+    job_list: [Number.MAX_SAFE_INTEGER, 0, 50, 50, 'falckd', 'q', 'type', 'newest', '', '', '', '0'],
     job_live_output: [9, 1000, ...everyId.flatMap((id) => [id, 0])],
     job_values: everyId,
     job_update: [

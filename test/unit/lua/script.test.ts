@@ -398,6 +398,7 @@ describe('operator scripts', () => {
           '',
           '',
           '',
+          '0',
         ]),
       )
     }

@@ -5,7 +5,7 @@
  */
 
 import type { JobState } from '../../../core/job.ts'
-import { Source, StateCode } from '../../../lua/key-map/codes.ts'
+import { Flag, Source, StateCode } from '../../../lua/key-map/codes.ts'
 import type { Request } from '../../protocol/index.ts'
 import { typesByQueue } from '../../shared/listed-types.ts'
 import type { RedisReply } from '../connection/servers.ts'
@@ -44,11 +44,13 @@ export interface Filter {
   readonly sequenceKey: string
   /** The types to skip, by queue. */
   readonly exceptTypes: ReadonlyMap<string, readonly string[]>
+  readonly skipsUnstarted: boolean
   readonly order: 'newest' | 'oldest'
 }
 
 /** Returns whether the filter can reject jobs from its sources. */
-export const isFiltering = ({ waitingStates, type }: Filter): boolean => waitingStates !== '' || type !== ''
+export const isFiltering = ({ waitingStates, type, skipsUnstarted }: Filter): boolean =>
+  waitingStates !== '' || type !== '' || skipsUnstarted
 
 export function buildFilter(query: Request<'job.list'>): Filter {
   const { states, type, isOldestFirst, metadataHint, sequenceHint, startedHint } = query
@@ -64,6 +66,7 @@ export function buildFilter(query: Request<'job.list'>): Filter {
     hint: metadataHint ?? '',
     sequenceKey: sequenceHint ?? '',
     exceptTypes: typesByQueue(query.exceptTypes),
+    skipsUnstarted: startedHint === true,
     order: isOldestFirst ? 'oldest' : 'newest',
   }
 }
@@ -153,10 +156,11 @@ const LIST_COLUMNS = 4
 /** Continues the scan of one queue. Returns how many jobs were scanned. */
 export async function continueScan(session: RedisSession, scan: QueueScan, request: ScanRequest): Promise<number> {
   const { queue, before } = scan
-  const { count, since, sources, waitingStates, type, order, hint } = request
+  const { count, since, sources, waitingStates, type, order, hint, sequenceKey } = request
   const scanMax = Math.min(request.scanMax, SCAN_MAX)
   const except = request.exceptTypes.get(queue)?.join('\n') ?? ''
-  const args = [before, since, count, scanMax, sources, waitingStates, type, order, hint, request.sequenceKey, except]
+  const started = request.skipsUnstarted ? Flag.ON : Flag.OFF
+  const args = [before, since, count, scanMax, sources, waitingStates, type, order, hint, sequenceKey, except, started]
   const isQueueEmpty = (reply: RedisReply): boolean => {
     const [next, , scanned] = listOf(reply).slice(LIST_COLUMNS).map(numberOf)
     return next === 0 && scanned === 0
