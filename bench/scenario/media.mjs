@@ -9,8 +9,8 @@ export { sharedOptions } from './compute.mjs'
 const PROGRAM = new URL('../compute/media-process.mjs', import.meta.url)
 
 export const unit = { name: 'ms CPU/job', higherIsBetter: false }
-/** The warm-up exceeds the 32 MB of a queue that stay out of the archive. */
-export const defaults = { ...computeDefaults, jobs: 40, warmup: 40, payloadBytes: 800_000 }
+/** The newest 40 jobs stay out of the archive, so a shorter warm-up would barely run the archive's code. */
+export const defaults = { ...computeDefaults, jobs: 200, warmup: 200, payloadBytes: 800_000 }
 export const extra = costs
 
 async function measure({ server, jobs, warmup }, producer, worker) {
