@@ -59,6 +59,7 @@ export function listSuite({ harness }: SuiteContext): void {
       await sendAck(raw, retryIn(failed, 3_600_000))
       await many(hf, backlog, () => 1)
       for (const options of [{ priority: 5 }, { delay: '1h' }]) await hf.enqueue('unstarted', {}, options)
+      await hf.retryNow((await hf.enqueue('unstarted', {}, { delay: '1h' })).id)
       const states = ['running', 'queued', 'retry_wait', 'scheduled'] as const
       const query = { queue: null, type: null, states, limit: 1_000, timeLimitMs: 0, startedHint: true } as const
       const ids: string[] = []
@@ -70,7 +71,7 @@ export function listSuite({ harness }: SuiteContext): void {
       } while (cursor !== null)
       expect(ids.slice(-4)).toEqual(started.map(({ id }) => id).reverse())
       // Only a store with a server is checked for lost callers.
-      expect(ids).toHaveLength(raw.serverChanges === undefined ? 6 + backlog : 4)
+      expect(ids).toHaveLength(raw.serverChanges === undefined ? 7 + backlog : 4)
     })
 
     it('returns each matching job once across pages while new jobs arrive', async () => {

@@ -17,7 +17,7 @@
 --!   hint      text that the definition must contain. It may be empty
 --!   key       a sequence key, or empty. If its index is complete, it replaces `sources` and `states`
 --!   except    the job types to skip, one per line
---!   started   a `Flag`. If on, skips the jobs without a run record, which were never claimed
+--!   started   a `Flag`. If on, skips the jobs that were never claimed
 --! returns:
 --!   ids              the matching jobs. Three lists in the same order follow: sequences, creation times and sizes
 --!   continue_before  the `before` of the next page, or 0 at the end
@@ -130,8 +130,13 @@ for name in string.gmatch(except, '[^\n]+') do
   is_skipped[name] = true
 end
 
+local function was_claimed(id)
+  local run = redis.call('HGET', Key.runs, id)
+  return run and not RunRecord.has_no_token(run)
+end
+
 local function matches_filters(job, definition)
-  if started == Flag.ON and redis.call('HEXISTS', Key.runs, job.id) == 0 then return false end
+  if started == Flag.ON and not was_claimed(job.id) then return false end
   if except ~= '' and is_skipped[Definition.job_type(definition)] then return false end
   if type ~= '' and Definition.job_type(definition) ~= type then return false end
   if hint ~= '' and not string.find(definition, hint, 1, true) then return false end
