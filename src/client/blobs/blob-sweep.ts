@@ -104,11 +104,16 @@ async function* list({ store, calls }: BlobContext, prefix: string): AsyncGenera
     entries ??= store.list(prefix, signal)[Symbol.asyncIterator]()
     return entries.next()
   }
-  for (;;) {
-    const entry = await calls.run(`list ${prefix}`, 0, next, controller)
-    if (entry.done === true) return
-    // A blob store that ignores the prefix must not cause the deletion of other data.
-    if (entry.value.key.startsWith(prefix)) yield entry.value
+  try {
+    for (;;) {
+      const entry = await calls.run(`list ${prefix}`, 0, next, controller)
+      if (entry.done === true) return
+      // A blob store that ignores the prefix must not cause the deletion of other data.
+      if (entry.value.key.startsWith(prefix)) yield entry.value
+    }
+  } finally {
+    // An interrupted listing may hold an open folder. It may also hang, so the sweep does not wait for its end.
+    void Promise.allSettled([entries?.return?.()])
   }
 }
 
