@@ -12,6 +12,8 @@ const [SMALL, LARGE] = [10, 30]
 const GROWTH_MAX = 1.5
 /** The cost of a job is what remains after subtracting the idle traffic, which varies by this share between windows. */
 const IDLE_NOISE = 0.25
+/** A round of maintenance may fall into the window of only one fleet. In 5 s, its calls would add over one per job. */
+const SECONDS = 15
 const MEASURE_MS = 600_000
 
 const inRealTime = (server: RedisServer | RedisCluster) => ({
@@ -24,10 +26,7 @@ const STORES = {
   redis: async () => inRealTime(await RedisServer.start()),
   'redis-cluster': async () => inRealTime(await RedisCluster.start({ replicas: 0, nodeTimeoutMs: 15_000 })),
   // More workers step in if a claim takes over 50 ms, so real time would measure the speed of the machine.
-  postgres: async () => ({
-    ...(await startVirtualPostgres({ max_connections: 12 * (LARGE + 2), fsync: 'off' })),
-    seconds: 15,
-  }),
+  postgres: () => startVirtualPostgres({ max_connections: 12 * (LARGE + 2), fsync: 'off' }),
 }
 /** The workloads of one group run in turn. */
 const GROUPS = [
@@ -39,7 +38,8 @@ const figures = new Map<string, number>()
 
 async function measure(store: keyof typeof STORES, workers: number, workloads: readonly string[]): Promise<void> {
   const { stop, ...setup } = await STORES[store]()
-  const options = { ...defaults, ...setup, workers, rate: 4, payloadBytes: 100, workloads: ['idle', ...workloads] }
+  const load = { workers, seconds: SECONDS, rate: 4, payloadBytes: 100, workloads: ['idle', ...workloads] }
+  const options = { ...defaults, ...setup, ...load }
   const { extra } = await run(options).finally(stop)
   for (const [name, value] of Object.entries<number>(extra)) figures.set(`${store} ${workers} ${name}`, value)
 }
