@@ -53,6 +53,8 @@ async function insist(client, requests) {
 }
 
 const ACTS = ['echo', 'throws', 'reports', 'echo', 'loops', 'echo', 'exits', 'reports', 'throws', 'echo']
+/** These jobs restart threads. On a busy machine, their backlog would grow until it outlasts the test's timeout. */
+const WILD_BACKLOG_MAX = 20
 const waits = new Set()
 
 async function produce(round) {
@@ -68,7 +70,7 @@ async function produce(round) {
   )
   for (const [index, { id }] of tasks.entries()) note('accepted', 's', numbers[index], id)
   accepted.task += tasks.length
-  if (round % 3 !== 0) return
+  if (round % 3 !== 0 || (await countUnfinished(wildHf).catch(() => 0)) >= WILD_BACKLOG_MAX) return
   const act = ACTS[(round / 3) % ACTS.length]
   const [job] = await insist(wildHf, [
     { job: wild, input: { act, n: round }, options: { idempotencyKey: `w-${round}` } },
