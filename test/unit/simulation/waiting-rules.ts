@@ -93,7 +93,8 @@ export class WaitingRules {
     for (const job of due) {
       const reasons = reasonsOf(job)
       const free = workers.filter(
-        ({ isFree, queues, types }) => isFree && queues.includes(job.queue) && types.includes(job.type),
+        ({ id, isFree, queues, types }) =>
+          isFree && queues.includes(job.queue) && types.includes(job.type) && !store.hasSteppedAside(id, job.type),
       )
       // A worker that starts or ends other jobs between two looks is not idle.
       const idleMs = Math.max(0, ...free.map(({ steadyMs }) => steadyMs))
