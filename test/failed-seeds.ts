@@ -32,4 +32,9 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
     file: 'test/unit/simulation/simulation.test.ts',
     bug: 'the memory store applied a key pause from before the queue became a topic',
   },
+  {
+    seed: 13,
+    file: 'test/unit/simulation/graph.test.ts',
+    bug: 'a worker that had stepped aside released its other jobs, and woke no peer',
+  },
 ]

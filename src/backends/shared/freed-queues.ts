@@ -3,7 +3,7 @@
  *
  * - An attempt ended in a queue with limits, so another job may now fit under the limit.
  * - A worker left a partition of a topic (a queue with ordered partitions), so another worker may take it over.
- * - A worker released batches that it had no slot for.
+ * - A worker released batches that it had no slot for, or jobs of a type that it does not claim at present.
  *
  * A wake-up is only a hint. A worker that misses one finds the job on its next poll.
  */
@@ -76,15 +76,19 @@ export function queuesToHandOver(
   reply: Reply<'job.ackAndClaim'>,
 ): readonly string[] {
   const topics = topicsToHandOver(request, reply)
-  const isLeft = request.claims[0]?.omitsHandlers === true ? isSurplusOrPostponed : isSurplus
+  const isLeft = request.claims[0]?.omitsHandlers === true ? isUnstartedOrPostponed : isSurplus
   return request.acks.some(isLeft) ? [...topics, ...queuesOf(request.acks.filter(isLeft))] : topics
 }
 
-/** To leave an entity's message to a newer worker, a worker postpones it by 0 ms and omits its type from the claim. */
-const isSurplusOrPostponed = (ack: Ack): boolean => isSurplus(ack) || (ack.kind === 'release' && ack.delayMs === 0)
+/**
+ * A worker that leaves a type to the others omits it from its claims, so it will not find these jobs again. It releases
+ * them unstarted, or postpones them by 0 ms.
+ */
+const isUnstartedOrPostponed = (ack: Ack): boolean => isUnstarted(ack) || (ack.kind === 'release' && ack.delayMs === 0)
 
-const isSurplus = (ack: Ack): boolean =>
-  ack.kind === 'release' && !ack.started && ack.delayMs === undefined && isBatchClaim(ack.token)
+const isUnstarted = (ack: Ack): boolean => ack.kind === 'release' && !ack.started && ack.delayMs === undefined
+
+const isSurplus = (ack: Ack): boolean => isUnstarted(ack) && isBatchClaim(ack.token)
 
 /**
  * Returns the shared topics (those that other workers also claim from) in which a call acknowledged more jobs than it

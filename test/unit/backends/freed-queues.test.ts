@@ -1,8 +1,8 @@
-/** Tests when an ack in a queue with limits wakes the other workers. */
+/** Tests when an ack wakes the other workers. */
 import { expect, it } from 'vitest'
 import type { ClaimedJob } from '#dist/src/backends/protocol/index.js'
-import { LimitedQueues } from '#dist/src/backends/shared/freed-queues.js'
-import { claimOf, complete } from '../../support/protocol.ts'
+import { LimitedQueues, queuesToHandOver } from '#dist/src/backends/shared/freed-queues.js'
+import { claimOf, complete, release } from '../../support/protocol.ts'
 
 const jobsIn = (...queues: string[]) => queues.map((queue, n) => ({ id: `${queue}/${n}`, token: 't' }) as ClaimedJob)
 
@@ -26,3 +26,13 @@ it.each([
     expect(freed).toEqual(woken)
   },
 )
+
+it.each([
+  { claim: { omitsHandlers: true } as const, woken: ['a'] },
+  { claim: {}, woken: [] },
+])('the release of an unstarted job wakes $woken if its claim has $claim', ({ claim, woken }) => {
+  const acks = jobsIn('a').map((job) => release(job))
+  const request = { acks, claims: [claimOf({ queues: ['a'], ...claim })], resend: false }
+  const claimResults = [{ jobs: [], more: false, dueInMs: null, deadlined: [] }]
+  expect(queuesToHandOver(request, { ackResults: ['applied'], claimResults })).toEqual(woken)
+})
