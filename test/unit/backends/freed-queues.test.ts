@@ -31,7 +31,7 @@ it.each([
   { claim: { omitsHandlers: true } as const, woken: ['a'] },
   { claim: {}, woken: [] },
 ])('the release of an unstarted job wakes $woken if its claim has $claim', ({ claim, woken }) => {
-  const acks = jobsIn('a').map((job) => release(job))
+  const acks = jobsIn('a').map((job) => ({ ...release(job), started: false }))
   const request = { acks, claims: [claimOf({ queues: ['a'], ...claim })], resend: false }
   const claimResults = [{ jobs: [], more: false, dueInMs: null, deadlined: [] }]
   expect(queuesToHandOver(request, { ackResults: ['applied'], claimResults })).toEqual(woken)
