@@ -69,7 +69,7 @@ export class SimulatedStore {
   readonly lastStartAt = new Map<string, number>()
   /** The fault marks that each worker has published, and the types of its last claim. */
   private readonly faultMarks = new Map<string, readonly string[]>()
-  private readonly claimedTypes = new Map<string, readonly string[]>()
+  private readonly claimedTypes = new Map<string, readonly string[] | null | undefined>()
   private readonly heartbeats = new Map<string, Heartbeat & { readonly origin: string }>()
 
   constructor(world: World) {
@@ -107,7 +107,7 @@ export class SimulatedStore {
   }
 
   private noteWork({ acks, claims }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
-    for (const { workerId, types } of claims) if (types) this.claimedTypes.set(workerId, types)
+    for (const { workerId, types } of claims) this.claimedTypes.set(workerId, types)
     const jobs = claimResults.flatMap((result) => result.jobs)
     for (const { token } of [...acks, ...jobs])
       this.lastJobAt.set(token.split(':').slice(1, -1).join(':'), this.world.time)
