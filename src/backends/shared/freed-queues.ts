@@ -81,8 +81,8 @@ export function queuesToHandOver(
 }
 
 /**
- * A worker that leaves a type to the others omits it from its claims, so it will not find these jobs again. It releases
- * them unstarted, or postpones them by 0 ms.
+ * A worker that keeps failing a type, or leaves an entity's message to a newer worker, omits the type from its claims.
+ * It releases such jobs unstarted, or postpones them by 0 ms. Only another worker can then claim them.
  */
 const isUnstartedOrPostponed = (ack: Ack): boolean => isUnstarted(ack) || (ack.kind === 'release' && ack.delayMs === 0)
 
@@ -118,7 +118,7 @@ function topicsToHandOver(
 export class LimitedQueues {
   private readonly withLimits = new Set<string>()
 
-  /** `sharesBacklog` is true if all workers of a queue can run the same jobs, and are told while it has a backlog. */
+  /** `sharesBacklog` is true if all workers of a queue can run the same jobs, and are notified of its backlog. */
   constructor(private readonly sharesBacklog: (queue: string) => boolean = () => false) {}
 
   /** Returns the queues whose idle workers should be woken after this call. */
