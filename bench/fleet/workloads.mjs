@@ -52,13 +52,19 @@ async function unbatched(fleet, measure) {
     await fleet.drain()
     if (store === 'redis') await fleet.producer.call('archive')
   }
+  function runSingles() {
+    const singles = times(jobs, (index) => fleet.newJob({ isEveryday: true, workMs: varied(work, index) }))
+    return fleet.producer.call('addInTurn', singles).then(finish)
+  }
   if (!fleet.hasHistory) {
     await addBacklog(fleet, HISTORY_JOBS, () => ({ isEveryday: true }))
     await finish()
+    // The size of the newest jobs decides how many stay out of the archive. These are larger than those of the backlog,
+    // so their first round also archives part of the backlog.
+    await runSingles()
     fleet.hasHistory = true
   }
-  const singles = times(jobs, (index) => fleet.newJob({ isEveryday: true, workMs: varied(work, index) }))
-  await measure(() => fleet.producer.call('addInTurn', singles).then(finish))
+  await measure(runSingles)
   return []
 }
 
