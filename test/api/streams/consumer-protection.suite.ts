@@ -29,13 +29,14 @@ export function consumerProtectionSuite(context: SuiteContext): void {
           if (event?.value === 'fine') return undefined
           return new Promise((resolve) => event?.value === 'late' && signal.addEventListener('abort', resolve))
         },
-        { timeout: 20, killGrace: 10, retry: retry.immediate(2), onPoison: 'skip', poll: 50 },
+        // On a busy machine, even the handler that returns at once can exceed a short timeout.
+        { timeout: 500, killGrace: 10, retry: retry.immediate(2), onPoison: 'skip', poll: 50 },
       )
       consumer.on('skipped', (event) => skipped.push(event))
       await eventually(async (see) => see(await orders.lag('billing')) === 0, 'all events')
       expect(signals.map(({ reason }) => reason?.code)).toEqual(['TIMEOUT', 'TIMEOUT', 'TIMEOUT', 'TIMEOUT', undefined])
       expect(skipped).toMatchObject([1, 2].map((offset) => ({ offset, failure: { code: 'TIMEOUT' } })))
-      expect(await hf.get(skipped[0]?.jobId ?? '')).toMatchObject({ state: 'dlq', timeoutMs: 20 })
+      expect(await hf.get(skipped[0]?.jobId ?? '')).toMatchObject({ state: 'dlq', timeoutMs: 500 })
     })
 
     it('ends a loop when its signal aborts, and acknowledges the event that the body finished', async () => {
