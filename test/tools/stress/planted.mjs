@@ -25,7 +25,7 @@ export const BUGS = {
   concurrency: ['lua/limits/queue_limits.lua', 'in_flight = tonumber(in_flight)', 'in_flight = nil'],
   'concurrency-key': ['lua/limits/keys/key_policy.lua', 'tonumber(per_key_text)', 'tonumber(per_key_text) and 99'],
   rate: ['lua/limits/queue_limits.lua', 'count * limits.rate.period_ms', 'limits.rate.period_ms'],
-  quota: ['lua/limits/named/window_logs.lua', 'used = used + bucket[2]', 'used = bucket[2]'],
+  quota: ['lua/limits/named/window_logs.lua', '{ limit = window.limit,', '{ limit = 2 * window.limit,'],
   'progress-full': [
     'actors/dispatch/queue-order.js',
     'const listed = [...this.candidates]',
