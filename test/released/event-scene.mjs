@@ -65,8 +65,8 @@ for (const name of ['completed', 'failed'])
   await add(`${name} record`, 'record', name.padEnd(300, '.'), { queue: 'records', idempotencyKey: name })
 await work('records')
 if (url.startsWith('redis')) {
-  // Redis archives only large histories, and not the newest jobs of a state. The fixture omits the jobs that this takes.
-  const inputs = ['completed', 'failed'].flatMap((name) => Array(8).fill(name.padEnd(200_000, '.')))
+  // Redis archives neither a queue's newest 32 MB nor the newest jobs of a state. The fixture omits these fillers.
+  const inputs = [...Array(200).fill('completed'), ...Array(8).fill('failed')].map((name) => name.padEnd(200_000, '.'))
   const fillers = await hf.enqueueMany(inputs.map((input) => ({ job: 'record', input, options: { queue: 'records' } })))
   await work('records')
   await hf.maintain()

@@ -9,6 +9,7 @@ export const RELEASES = [
   { version: '1.0.0', commit: 'ca1e6fcf' },
   { version: '1.1.0', commit: 'b306ea8b' },
   { version: '1.2.0', commit: '1e61b750' },
+  { version: '2.0.0', commit: 'a8da08e11' },
 ]
 
 /** The release that must run side by side with the current build. */

@@ -130,12 +130,7 @@ export function describeMixedBuilds(version: string): void {
         const inputs = Array.from({ length: 10 }, (_, index) => `${dist} ${index}`.padEnd(200_000))
         const jobs = await hf.enqueueMany(inputs.map((input) => ({ job: 'every-value', input })))
         await hf.runUntilEmpty({ handlers: [everyValue(build)] })
-        for (const { id } of jobs) {
-          const [job, ...details] = await readEverything(hf, id)
-          // Only 1.2.0 repeats `queue` as `lane`.
-          const { lane: _, ...fields } = Object(job)
-          saved.set(id, [fields, ...details])
-        }
+        for (const { id } of jobs) saved.set(id, await readEverything(hf, id))
         if (dist === CURRENT_DIST) archiveRecentJobs(hf)
         await hf.maintain()
         clients.push(hf)

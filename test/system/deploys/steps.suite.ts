@@ -26,9 +26,7 @@ export function describeSteps(version: string): void {
         const order = async (_: unknown, ctx: holdfast.JobContext) => {
           const step = (effect: string) => ctx.step(effect, () => effects.push(effect))
           const decline = () => Promise.reject(new Error(`declined after ${effects.push('card')}`))
-          // The release stores a caught failure only with a policy, but must read one that was stored without.
-          const options = first === 'previous' ? { retry: starter.retry.none() } : {}
-          await ctx.step('card', decline, options).catch(() => step('invoice'))
+          await ctx.step('card', decline).catch(() => step('invoice'))
           await Promise.race([step('quote'), ctx.waitFor('stop', DAY)])
           const labels = await ctx.invokeMany('labels', 'label', ['a', 'b'], { queue: 'labels' })
           await ctx.waitFor('packed', DAY)
@@ -43,7 +41,7 @@ export function describeSteps(version: string): void {
           const work = () => hf.runUntilEmpty({ handlers: [build.handle(build.defineJob('order'), order)] })
           const print = () =>
             hf.runUntilEmpty({ handlers: [build.handle(label, (item) => effects.push(item) && item)] })
-          return { hf, work, print, retry: build.retry }
+          return { hf, work, print }
         }
         const dists = first === 'previous' ? [previousDist(), CURRENT_DIST] : [CURRENT_DIST, previousDist()]
         const [starter, other] = [await open(dists[0] ?? ''), await open(dists[1] ?? '')]

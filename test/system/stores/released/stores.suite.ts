@@ -8,6 +8,7 @@ import { describeEvents } from './event-store.suite.ts'
 import { describeFeatures } from './feature-store.suite.ts'
 import { type Fixture, useFixture } from './fixture.ts'
 import { describeJobs } from './job-store.suite.ts'
+import { describeMarks } from './mark-store.suite.ts'
 import type { Route } from './move.ts'
 import { describeRedrives } from './redrive-store.suite.ts'
 import { describeWaits } from './wait-store.suite.ts'
@@ -25,6 +26,7 @@ const SCENES = [
   describeWaiters,
   describeWaits,
   describeRedrives,
+  describeMarks,
 ]
 
 export function describeStores(release: string, routes?: Readonly<Record<Fixture['name'], Route>>): void {
