@@ -19,9 +19,7 @@ const PER_END = 10
 
 type Witness = Pick<FleetMember, 'id' | 'faults'> & { readonly profile: string; readonly startedAt: number }
 
-/** A worker of release 1.2.0 has no `startedAt`. It sets no marks, so it would seem healthy whatever it fails. */
-const canWitness = (member: FleetMember): member is FleetMember & Witness =>
-  member.profile !== undefined && member.startedAt !== undefined
+const canWitness = (member: FleetMember): member is FleetMember & Witness => member.profile !== undefined
 
 const oldestFirst = (a: Witness, b: Witness): number => a.startedAt - b.startedAt || (a.id < b.id ? -1 : 1)
 

@@ -215,20 +215,6 @@ describe('failures on every worker', () => {
     expect(seconds).toBeLessThan(40)
   })
 
-  it('are not left to a worker of the previous release, which sets no marks', async () => {
-    const fleet = await createFleet()
-    const call = fleet.store.call.bind(fleet.store)
-    fleet.store.call = (type, request) => {
-      if (type !== 'worker.heartbeat' || request.workers[0]?.id !== 'w0' || !request.member) return call(type, request)
-      const { startedAt: _startedAt, faults: _faults, ...record } = JSON.parse(request.member.record)
-      return call(type, { ...request, member: { ...request.member, record: JSON.stringify(record) } })
-    }
-    await fleet.start([fleet.good(task, 600_000), handle(task, () => Promise.reject(new PermanentError('invalid')))])
-    await fleet.enqueue(task, numbers(100))
-    await fleet.pass(10_000)
-    expect(await fleet.counts()).toMatchObject({ running: 4, dlq: 96 })
-  })
-
   it('do not hold up good jobs behind a last retry that waits for a busy worker', async () => {
     const fleet = await createFleet()
     await fleet.start([fleet.good(task, 600_000)], 1)

@@ -41,7 +41,6 @@ export function dashboardActionsSuite({ harness }: SuiteContext): void {
         'scheduled',
       ])
       expect(count).toMatchObject({ total: { count: 1, isMore: false }, waiting: 2 })
-      expect((await hf.get(id))?.input).toMatchObject({ keepsWaits: true })
     })
 
     it('spares the jobs that began a wait after the list of such waits was loaded', async () => {

@@ -99,7 +99,8 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
 
   test('every table is moved or listed otherwise, and no moved table has an unknown column', async () => {
     const stored = await sql<{ name: string; columns: number }>(CATALOG[dialect].tables)
-    const listed = [...tablesOf(dialect).map(({ name }) => name), 'namespace', 'migration']
+    const unused = dialect === 'postgres' ? ['batch_lease'] : []
+    const listed = [...tablesOf(dialect).map(({ name }) => name), 'namespace', 'migration', ...unused]
     expect(stored.map(({ name }) => name).sort()).toEqual(listed.sort())
     for (const { name } of tablesOf(dialect).filter(({ fate }) => fate === 'moved')) {
       const columns = stored.find((table) => table.name === name)?.columns

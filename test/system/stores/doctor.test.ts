@@ -370,8 +370,7 @@ describe('PostgreSQL', () => {
       expect((await runInProcess(['migrate', '--role', 'app'], env)).code).toBe(0)
     }
     const executableBy = async (role: string): Promise<readonly string[]> => {
-      // The empty functions exist only for the previous release (see retired-routines.sql).
-      const text = `SELECT proname FROM pg_proc WHERE pronamespace = '"Jobs"'::regnamespace AND prosrc <> 'BEGIN END'
+      const text = `SELECT proname FROM pg_proc WHERE pronamespace = '"Jobs"'::regnamespace
         AND has_function_privilege($1, oid, 'EXECUTE') ORDER BY proname`
       return (await server.query<{ proname: string }>(text, [role], { database })).map(({ proname }) => proname)
     }

@@ -72,7 +72,7 @@ describe('SQLite', () => {
 })
 
 describe('PostgreSQL', () => {
-  /** An upgraded store keeps these functions and triggers as they are (see retired-routines.sql). */
+  /** An upgraded store keeps these functions and triggers as they are. */
   const RETIRED = '^(batch_lease|claim_lock_wait|shared_queue_(lock|park|pick|scan))'
   /**
    * NOT NULL is compared by column, because PostgreSQL 18 keeps a column's first name in the name of that constraint.
