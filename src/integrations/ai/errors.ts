@@ -6,11 +6,24 @@ import { snoozeScopeOf, toFailure } from '../../core/failure.ts'
 const CAUSES_MAX = 5
 const CONTROL_CODES = /^(?:BAD_STEP|BAD_EMIT|LEASE_LOST|SUSPENDED|SHUTTING_DOWN|CLOSED|OVERLOADED|STORE_.*)$/
 
+const wrappers = new WeakSet<object>()
+
 /** Providers report errors in a stream as plain objects. */
-export const asError = (thrown: unknown): Error =>
-  thrown instanceof Error || types.isNativeError(thrown)
-    ? thrown
-    : new Error(toFailure(thrown).message, { cause: thrown })
+export function asError(thrown: unknown): Error {
+  if (thrown instanceof Error || types.isNativeError(thrown)) return thrown
+  const wrapper = new Error(toFailure(thrown).message, { cause: thrown })
+  wrappers.add(wrapper)
+  return wrapper
+}
+
+/**
+ * Undoes `asError`, because the SDK decides by the provider's own object whether to retry. A final error stays wrapped,
+ * so that the SDK does not retry it.
+ */
+export function asProviderSent(thrown: unknown): unknown {
+  const error = Object(thrown)
+  return wrappers.has(error) && !error.permanent ? error.cause : thrown
+}
 
 /** Returns the error and its causes. The SDK's RetryError has its cause in `lastError`. */
 export function causesOf(thrown: unknown): readonly Readonly<Record<string, unknown>>[] {

@@ -1,11 +1,11 @@
 /** Tests agents against the errors, malformed answers and long answers of the real providers. */
 import { connect, defineLimit, handle, inThread, type JobContext } from 'holdfast'
-import { durableModel, durableTools } from 'holdfast/ai'
+import { chatResponse, durableModel, durableTools } from 'holdfast/ai'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { z } from 'zod'
 import { PROVIDERS, REFUSALS, type Reply, startProviderServer } from '../../support/ai/provider-server.ts'
 import { agentJob, openStore, SDKS, startAgent } from '../../support/ai/sdks.ts'
-import { eventually } from '../../support/event.ts'
+import { eventually, gate } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
 import { silent } from '../../support/silent.ts'
 
@@ -180,6 +180,36 @@ describe.each(CASES)('AI SDK $version with $provider', ({ ai, version, provider,
     await eventually(async () => (await shown()).endsWith('end'), 'the last token')
     expect(await shown()).toHaveLength(4_003)
   })
+})
+
+// The SDK counts Anthropic's first event as output. The cases run together, because each retry waits two seconds.
+test("AI SDK 7 retries an error that OpenAI's stream reports before any output, unless it is final", async () => {
+  const [{ ai, version, defaults, openChat }] = SDKS
+  async function answerAfter(name: keyof typeof REFUSALS.openai) {
+    // An error that arrives before the provider has returned its stream would count as a refused request.
+    const opened = gate()
+    const failing = { blocks, at: 0.15, interrupt: () => opened.passed.then(() => REFUSALS.openai[name]) }
+    const server = await startProviderServer((_, call) => (call === 1 ? failing : blocks))
+    const model = ai.wrapLanguageModel({
+      model: server.model('openai', version),
+      middleware: { wrapStream: ({ doStream }) => Promise.resolve(doStream()).finally(opened.open) },
+    })
+    const { hf, job } = await startAgent((ctx) => ai.streamText({ ...defaults, model: durableModel(ctx, model) }).text)
+    const page = openChat(async (request) => chatResponse(hf, job.id, request))
+    await page.sendMessage({ text: 'Hi' })
+    const { state, attempts, output } = (await hf.get(job.id)) ?? {}
+    return { state, attempts, output, shown: page.lastMessage?.parts, requests: server.requests.length }
+  }
+  const text = blocks[0]?.text
+  const retried = {
+    state: 'completed',
+    attempts: 1,
+    output: text,
+    shown: [{ type: 'step-start' }, { text }],
+    requests: 2,
+  }
+  const answers = await Promise.all((['overloaded', 'rateLimit', 'noCredit'] as const).map(answerAfter))
+  expect(answers).toMatchObject([retried, retried, { state: 'dlq', attempts: 1, requests: 1 }])
 })
 
 test.each(['thread', 'process', 'middleware'] as const)(

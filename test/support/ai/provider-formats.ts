@@ -82,7 +82,8 @@ function openaiAnswer(blocks: readonly Block[], id: string, model: string): Wire
       { type: 'response.output_item.done', item },
     ].map((event) => ({ ...event, output_index: index })),
   )
-  const events = [{ type: 'response.created', response }, ...content, { type: 'response.completed', response: body }]
+  const opening = ['response.created', 'response.in_progress'].map((type) => ({ type, response }))
+  const events = [...opening, ...content, { type: 'response.completed', response: body }]
   return { body, events }
 }
 
