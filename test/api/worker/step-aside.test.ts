@@ -8,6 +8,7 @@ import {
   type JobContract,
   PermanentError,
   RateLimited,
+  retry,
 } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
@@ -88,6 +89,24 @@ describe('a broken worker', () => {
     await fleet.start([...times(all - bad, fleet.good(task, ms)), ...times(bad, broken)], 2)
     await fleet.enqueue(task, numbers(jobs))
     expect(await fleet.drain()).toMatchObject({ completed: jobs, dlq: 0 })
+  })
+
+  it('steps aside soon after an outage that all workers shared', async () => {
+    const fleet = await createFleet()
+    const resize = defineJob<unknown>('resize', { retry: retry.fixed(3, '1s') })
+    let isDown = true
+    await fleet.start([handle(resize, () => (isDown ? fail() : fleet.sleep(200))), handle(resize, fail)])
+    await fleet.enqueue(resize, numbers(15))
+    expect(await fleet.drain()).toMatchObject({ completed: 0, dlq: 15 })
+    isDown = false
+    while ((await fleet.counts()).completed < 10) {
+      await fleet.enqueue(resize, numbers(8))
+      await fleet.pass(500)
+    }
+    await fleet.pass(7_000)
+    const before = await fleet.drain()
+    await fleet.enqueue(resize, numbers(300))
+    expect(await fleet.drain()).toMatchObject({ completed: before.completed + 300, dlq: before.dlq })
   })
 
   const flow = defineJob<unknown>('flow', { workflow: true })
@@ -191,6 +210,11 @@ describe('failures on every worker', () => {
   it('do not hold up the good jobs behind corrupt files', async () => {
     const result = await compare(400, (input) => (input < 100 ? fail() : null))
     expect(result).toEqual({ completed: 300, dlq: 100, isAsFast: true })
+  })
+
+  it('do not hold up the good jobs between runs of corrupt files', async () => {
+    const result = await compare(600, (input) => (input % 200 < 100 ? fail() : null))
+    expect(result).toEqual({ completed: 300, dlq: 300, isAsFast: true })
   })
 
   it('dead-letter the jobs if they last', async () => {
