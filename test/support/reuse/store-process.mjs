@@ -6,22 +6,32 @@ import childProcess from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { syncBuiltinESMExports } from 'node:module'
 
+const CHANNEL = 3
 const { spawn } = childProcess
 let idle = null
 
 /** Returns the part of `ChildProcess` that the store uses. Ending its input gives the process back. */
 function borrow(child) {
   const borrowed = new EventEmitter()
-  const { pid, stdin, stdout, stderr } = child
+  const { pid, stderr } = child
+  const channel = child.stdio[CHANNEL]
   const onClose = (...status) => borrowed.emit('close', ...status)
   child.on('close', onClose)
   const end = () => {
     child.off('close', onClose)
-    for (const output of [stdout, stderr]) output.removeAllListeners('data')
+    for (const output of [channel, stderr]) output.removeAllListeners('data')
     idle = child
     onClose(0, null)
   }
-  return Object.assign(borrowed, { pid, stdout, stderr, stdin: { on() {}, write: (bytes) => stdin.write(bytes), end } })
+  const lent = {
+    on(event, listener) {
+      if (event === 'data') channel.on(event, listener)
+      return lent
+    },
+    write: (bytes) => channel.write(bytes),
+    end,
+  }
+  return Object.assign(borrowed, { pid, stderr, stdio: { [CHANNEL]: lent }, kill: (signal) => child.kill(signal) })
 }
 
 export function reuseStoreProcess() {
@@ -30,7 +40,7 @@ export function reuseStoreProcess() {
     const isAlive = idle?.exitCode === null && idle.signalCode === null
     const child = isAlive ? idle : spawn(command, args, options)
     idle = null
-    if (!isAlive) child.stdin.on('error', () => {})
+    if (!isAlive) child.stdio[CHANNEL].on('error', () => {})
     return borrow(child)
   }
   syncBuiltinESMExports()

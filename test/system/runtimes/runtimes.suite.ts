@@ -1,7 +1,7 @@
 /** Runs the packed package in Jest, Bun and Deno, and lints it. See docs/operations/installing.md. */
-import { writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../../support/cli.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
@@ -100,5 +100,30 @@ describe.each(RUNTIMES)('$name', ({ name, program, args, unsupported }) => {
     const { id } = JSON.parse(await cli('enqueue', 'double', '21', '--json')) as { readonly id: string }
     await cli('work', 'cli-handlers.mjs', '--until-empty')
     expect(JSON.parse(await cli('job', id, '--json'))).toMatchObject({ state: 'completed', output: 42 })
+  })
+})
+
+describe('a Bun preload that logs', () => {
+  const APP = `import { connect } from 'holdfast'
+    const hf = await connect('sqlite:./jobs.db')
+    const { id } = await hf.enqueue('mail', 'hello')
+    console.log((await hf.get(id)).input, (await hf.health()).store.details.openedBy)
+    await hf.close()`
+  const PRELOAD = `console.log('tracing started')
+    require('node:fs').appendFileSync(__dirname + '/pids', process.pid + '\\n')`
+
+  it.each([
+    ['bunfig.toml', 'preload = ["./instrument.cjs"]', {}],
+    ['BUN_OPTIONS', '', { BUN_OPTIONS: '--preload=./instrument.cjs' }],
+  ])("runs only in the application's process, and SQLite connects: %s", async (name, config, env) => {
+    const project = await createProject('features', tarball, [], [])
+    useDriver(project, 'prebuilt')
+    const cwd = mkdtempSync(join(project, name))
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    for (const [file, text] of Object.entries({ 'app.mjs': APP, 'instrument.cjs': PRELOAD, 'bunfig.toml': config }))
+      writeFileSync(join(cwd, file), text)
+    expect(await succeed(tool('bun'), ['app.mjs'], cwd, env)).toContain('hello child process')
+    expect(new Set(readFileSync(join(cwd, 'pids'), 'utf8').trim().split('\n')).size).toBe(1)
+    expect(existsSync(join(cwd, 'jobs.db'))).toBe(true)
   })
 })

@@ -5,6 +5,9 @@
 import v8 from 'node:v8'
 import { RUNTIME } from '../../../core/runtime.ts'
 
+/** The frames have a socket of their own, because a runtime or a library may print to the standard output. */
+export const CHANNEL_DESCRIPTOR = 3
+
 /** The length of the body, and one byte for `endsTurn`. */
 const HEADER_BYTES = 5
 

@@ -55,9 +55,9 @@ export class ServerLink {
   }
 
   private async start(): Promise<Uint8Array | ProcessEnd> {
-    const { store, task, onEvent } = this.options
+    const { store, task, timers, onEvent } = this.options
     const hasProcess = usesProcess(store.path)
-    this.server = hasProcess ? new StoreProcess(onEvent) : await serveInThread(onEvent)
+    this.server = hasProcess ? new StoreProcess(timers, onEvent) : await serveInThread(onEvent)
     const application = hasProcess && { application: { pid: process.pid, descriptors: countDescriptors(store.path) } }
     const open = encodeForServer({ kind: 'open', store: { ...store, ...application }, task })
     return this.server.run([open, ...this.watches.values()])

@@ -199,6 +199,11 @@ describe('a disturbed start', () => {
     expect(await said(await startWith(forks), 'openedBy')).toBe('child process')
   })
 
+  it('connects if a library prints in every process', async () => {
+    const LD_PRELOAD = await buildPreload(new URL('../../../support/sqlite/banner.c', import.meta.url))
+    expect(await said(start('health', freshPath(), 'same', { LD_PRELOAD }), 'openedBy')).toBe('child process')
+  })
+
   it("connects through a child process after an upgrade has replaced Node's executable", async () => {
     const path = freshPath()
     const folder = `${path}.bin`
