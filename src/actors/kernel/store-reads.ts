@@ -7,7 +7,7 @@ import type { JobId, JobState } from '../../core/job.ts'
 import { DEFAULTS } from '../../core/options/config.ts'
 import { isTrigger } from '../../core/trigger.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
-import { headOf } from '../../rules/steps/checkpoint.ts'
+import { headOf, type StepHead } from '../../rules/steps/checkpoint.ts'
 import type { BackendActor } from './backend-actor.ts'
 import { loadField } from './blobs.ts'
 import { WITHOUT_VALUES } from './job-reads.ts'
@@ -68,6 +68,33 @@ export async function readStepsAndSignals(id: JobId, backend: BackendActor): Pro
   }
 }
 
+/** Like `readSteps`, but without values. A job can have thousands of checkpoints, so only the wanted ones are kept. */
+export async function readStepHeads(
+  id: JobId,
+  backend: BackendActor,
+  isWanted: (head: StepHead) => boolean = () => true,
+): Promise<readonly StoredCheckpoint[]> {
+  const wanted: StoredCheckpoint[] = []
+  for (let after = 0, more = true; more; ) {
+    const [page] = (await backend.ask('job.steps', { queries: [{ id, after }], headsOnly: true })).jobs
+    wanted.push(...(page?.steps ?? []).filter((step) => isWanted(headOf(step))))
+    after = page?.steps.at(-1)?.number ?? after
+    more = page?.more === true
+  }
+  return wanted
+}
+
+/** Adds the value to a checkpoint of which only the head was read. Returns null if the store no longer has it. */
+export async function withStepValue(
+  id: JobId,
+  step: StoredCheckpoint,
+  backend: BackendActor,
+): Promise<StoredCheckpoint | null> {
+  if (step.omittedBytes === undefined) return step
+  const [page] = (await backend.ask('job.steps', { queries: [{ id, after: step.number - 1 }], firstOnly: true })).jobs
+  return page?.steps.find(({ number, at }) => number === step.number && at === step.at) ?? null
+}
+
 /**
  * Lists the workers with a heartbeat in the last `forgetAfterMs`. On a non-retryable error, such as a missing
  * permission, it returns no workers and a placeholder `nowMs` of 0. `ids` restricts the list, and must not be empty.
@@ -86,4 +113,4 @@ export async function listWorkers(
 }
 
 export const storeTime = async ({ backend }: { readonly backend: BackendActor }): Promise<number> =>
-  Math.floor((await backend.ask('schedule.list', { due: true, after: null, limit: 1 })).nowMs)
+  Math.floor((await backend.ask('schedule.list', { ids: [], due: false, after: null, limit: 1 })).nowMs)

@@ -10,6 +10,8 @@ export type { Checkpoint } from '../../core/job.ts'
 export interface StoredCheckpoint extends Omit<Checkpoint, 'takes' | 'freesKey'> {
   /** When it was stored, by the store's clock. */
   readonly at: number
+  /** Set if `headsOnly` has left a value out. It is the approximate stored size, which differs between stores. */
+  readonly omittedBytes?: number
 }
 
 export interface NewSignal {
@@ -90,6 +92,9 @@ export const SIGNALS_MAX = 1_000
 /** The maximum number of checkpoints in one page. */
 export const STEPS_PAGE = 1_000
 
+export const withOmittedValue = (step: StoredCheckpoint, omittedBytes: number): StoredCheckpoint =>
+  omittedBytes === 0 ? { ...step, value: '' } : { ...step, value: '', omittedBytes }
+
 export interface StepQuery {
   readonly id: JobId
   /** Returns only checkpoints after this number. */
@@ -110,8 +115,13 @@ export interface JobSteps {
 export interface StepProtocol {
   /** An entry is null if the job does not exist. `nowMs` may be 0 if none exists. */
   'job.steps': {
-    /** With `headsOnly`, the reply for an unfinished job has empty checkpoint values and no signals. */
-    request: { readonly queries: readonly StepQuery[]; readonly headsOnly?: boolean }
+    request: {
+      readonly queries: readonly StepQuery[]
+      /** The reply has empty checkpoint values and no signals. */
+      readonly headsOnly?: boolean
+      /** Each page has at most one checkpoint, and no signals. */
+      readonly firstOnly?: boolean
+    }
     reply: { readonly jobs: readonly (JobSteps | null)[]; readonly nowMs: number }
   }
   /** The replays of each finished job, or `WITH_CALLER`, oldest first. A replay stays listed after it is deleted. */

@@ -4,7 +4,8 @@
 --! args:
 --!   max_values  the most checkpoints and signals in the reply
 --!   bytes_max   the size at which the reply is full
---!   heads_only  1 to omit the signals, and the values of the checkpoints
+--!   heads_only  1 to omit the signals, and to replace the value of each checkpoint with its size
+--!   first_only  1 to omit the signals, and to read one checkpoint per job
 --! args per job:
 --!   id
 --!   after  the checkpoint number to start after
@@ -28,7 +29,8 @@ local function append_value(list, field_prefix, number, id)
   local text = redis.call('HGET', Key.steps, StepFieldName.of(field_prefix, number, id))
   if not text then return end -- a job that inherited only some checkpoints of another job has gaps
   list[#list + 1] = number
-  list[#list + 1] = heads_only == '1' and string.match(text, '^[^\n]*\n') or text
+  local head = heads_only == '1' and string.match(text, '^[^\n]*\n')
+  list[#list + 1] = head and head .. (#text - #head) or text
   bytes, value_count = bytes + #text, value_count + 1
 end
 
@@ -50,9 +52,11 @@ local function read_page(id, after)
   while not is_archived and number < header.last and has_room() do
     number = number + 1
     append_value(checkpoints, StepField.CHECKPOINT, number, id)
+    if first_only == '1' and #checkpoints > 0 then break end
   end
   -- Signals are not paged: a page has all of them, even if the reply is full.
-  for signal_number in StepHeader.each_number(heads_only == '1' and '' or header.unconsumed) do
+  local omits_signals = heads_only == '1' or first_only == '1'
+  for signal_number in StepHeader.each_number(omits_signals and '' or header.unconsumed) do
     append_value(signals, StepField.SIGNAL, signal_number, id)
   end
   return { checkpoints, number < header.last and 1 or 0, signals, header.signal_count, is_archived and run }

@@ -77,7 +77,7 @@ export function limitWaitersSuite({ harness }: SuiteContext): void {
     expect((await hf.health()).warnings.filter(({ limit }) => limit)).toEqual([])
   })
 
-  it('reads the heads of checkpoints without values or signals', async () => {
+  it('reads the heads of checkpoints, or a single checkpoint, without signals', async () => {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     const { id } = await hf.enqueue(call, 'text')
     const handler = handle(call, (text, ctx) => ctx.step('echo', () => text).then(() => ctx.sleep('nap', '1h')))
@@ -85,8 +85,12 @@ export function limitWaitersSuite({ harness }: SuiteContext): void {
     await hf.signal(id, 'unread', 1)
     const queries = [{ id, after: 0 }]
     const [whole] = (await raw.call('job.steps', { queries })).jobs
+    const [echo, nap] = whole?.steps ?? []
     expect((await raw.call('job.steps', { queries, headsOnly: true })).jobs).toEqual([
-      { ...whole, steps: whole?.steps.map((step) => ({ ...step, value: '' })), signals: [] },
+      { ...whole, steps: [{ ...echo, value: '', omittedBytes: '"text"'.length }, nap], signals: [] },
+    ])
+    expect((await raw.call('job.steps', { queries, firstOnly: true })).jobs).toEqual([
+      { ...whole, steps: [echo], more: true, signals: [] },
     ])
   })
 

@@ -5,17 +5,18 @@
 
 import type { AttemptRecord } from '../../../core/job.ts'
 import { replayedField } from '../../../core/replayed.ts'
-import type {
-  ClaimedJob,
-  ExpiredLease,
-  JobSteps,
-  LogQuery,
-  QueueStats,
-  Reply,
-  Request,
-  StepQuery,
-  StoredJob,
-  StoredLogLine,
+import {
+  type ClaimedJob,
+  type ExpiredLease,
+  type JobSteps,
+  type LogQuery,
+  type QueueStats,
+  type Reply,
+  type Request,
+  type StepQuery,
+  type StoredJob,
+  type StoredLogLine,
+  withOmittedValue,
 } from '../../protocol/index.ts'
 import { sequenceBefore } from '../../shared/cursor.ts'
 import { dueField } from '../../shared/due-counts.ts'
@@ -156,14 +157,17 @@ const NO_STEPS: JobSteps = { steps: [], more: false, signals: [], signalCount: 0
 
 export function readSteps(
   jobs: ReadonlyMap<string, JobRow>,
-  { queries, headsOnly }: Request<'job.steps'>,
+  { queries, headsOnly, firstOnly }: Request<'job.steps'>,
   nowMs: number,
 ): Reply<'job.steps'> {
   const read = ({ id, after }: StepQuery): JobSteps | null => {
     const row = jobs.get(id)
     if (row === undefined) return null
     const page = row.view.steps?.read(after) ?? NO_STEPS
-    return headsOnly ? { ...page, steps: page.steps.map((step) => ({ ...step, value: '' })), signals: [] } : page
+    if (!headsOnly && !firstOnly) return page
+    const listed = firstOnly ? page.steps.slice(0, 1) : page.steps
+    const steps = headsOnly ? listed.map((step) => withOmittedValue(step, step.value.length)) : listed
+    return { ...page, steps, more: page.more || listed.length < page.steps.length, signals: [] }
   }
   return { jobs: queries.map(read), nowMs }
 }

@@ -19,7 +19,9 @@ import {
   SIGNALS_MAX,
   type SignalOutcome,
   STEPS_PAGE,
+  type StepQuery,
   signalsAfter,
+  withOmittedValue,
 } from '../../protocol/index.ts'
 import type { QueueContext } from '../archive/buckets.ts'
 import { firstPage, seriesOf, withArchived } from '../archive/lookup.ts'
@@ -42,21 +44,20 @@ import {
 import { BATCH, chunksOf, groupByQueue, mapInBatches, type RedisSession } from '../session.ts'
 import { valueArgument } from '../value-argument.ts'
 
-export async function steps(
-  session: RedisSession,
-  { queries, headsOnly }: Request<'job.steps'>,
-): Promise<Reply<'job.steps'>> {
+export async function steps(session: RedisSession, request: Request<'job.steps'>): Promise<Reply<'job.steps'>> {
+  const { queries, headsOnly = false } = request
   const jobs: (JobSteps | null)[] = queries.map(() => null)
   let nowMs = 0
   const calls = groupByQueue(queries, ({ id }) => id).map(async ({ queue, items }) => {
     for (let readCount = 0; readCount < items.length; ) {
       const batch = items.slice(readCount, readCount + BATCH.reads)
       const perJob = batch.flatMap(({ item, idInQueue }) => [idInQueue, item.after])
-      const args = [STEPS_PAGE, BATCH.bytes, headsOnly ? 1 : 0, ...perJob]
+      const args = [...pageArguments(request), ...perJob]
       const [now, ...pages] = listOf(await session.runOnJobs('job_steps', queue, args, hasMissingEntry))
       for (const [position, { item, idInQueue, index }] of batch.slice(0, pages.length).entries()) {
-        const page = await withArchivedSteps({ session, queue }, idInQueue, item.after, pages[position] ?? null)
-        jobs[index] = page === null ? null : decodePage(listOf(page))
+        const query = { ...request, id: idInQueue, after: item.after }
+        const page = await withArchivedSteps({ session, queue }, query, pages[position] ?? null)
+        jobs[index] = page === null ? null : decodePage(listOf(page), headsOnly)
       }
       // Cluster nodes have different clocks. Use the earliest, so that no wait is considered over too soon.
       nowMs = Math.min(nowMs || Number.POSITIVE_INFINITY, numberOf(now))
@@ -68,22 +69,44 @@ export async function steps(
   return { jobs, nowMs }
 }
 
-function withArchivedSteps(context: QueueContext, id: string, after: number, reply: RedisReply): Promise<RedisReply> {
-  const args = [STEPS_PAGE, BATCH.bytes, 0, id, after]
+type PageOptions = Pick<Request<'job.steps'>, 'headsOnly' | 'firstOnly'>
+
+const pageArguments = ({ headsOnly, firstOnly }: PageOptions): readonly RedisArgument[] => [
+  STEPS_PAGE,
+  BATCH.bytes,
+  headsOnly ? 1 : 0,
+  firstOnly ? 1 : 0,
+]
+
+/** The checkpoints of an archived job are compressed together, so even their heads cost a read of all values. */
+function withArchivedSteps(
+  context: QueueContext,
+  query: StepQuery & PageOptions,
+  reply: RedisReply,
+): Promise<RedisReply> {
+  const { id, after, headsOnly, firstOnly } = query
+  const args = [...pageArguments(query), id, after]
   return withArchived(context, id, reply, {
     kinds: ValueKind.CHECKPOINT,
     runOf: (row) => row && listOf(row)[4],
     reread: async () => listOf(await context.session.run('job_steps', context.queue, args))[1] ?? null,
     merge(row, values) {
       const unread = seriesOf(values, ValueKind.CHECKPOINT).filter(([number]) => number > after)
-      const page = firstPage(unread, STEPS_PAGE, BATCH.bytes)
+      const entries = headsOnly ? unread.map(([number, entry]) => [number, withSizeAsValue(entry)] as const) : unread
+      const page = firstPage(entries, firstOnly ? 1 : STEPS_PAGE, BATCH.bytes)
       return [page.flat(), Number(page.length < unread.length), ...listOf(row).slice(2)]
     },
   })
 }
 
-const decodePage = ([records, more, signals, signalCount]: readonly RedisReply[]): JobSteps => ({
-  steps: decodeEntries(listOf(records)),
+/** Does what job_steps.lua does for `heads_only`. */
+function withSizeAsValue(entry: Buffer): Buffer {
+  const valueStart = entry.indexOf('\n') + 1
+  return Buffer.concat([entry.subarray(0, valueStart), Buffer.from(String(entry.length - valueStart))])
+}
+
+const decodePage = ([records, more, signals, signalCount]: readonly RedisReply[], headsOnly: boolean): JobSteps => ({
+  steps: decodeEntries(listOf(records)).map((step) => (headsOnly ? withOmittedValue(step, Number(step.value)) : step)),
   more: more === 1,
   signals: decodeEntries(listOf(signals)).map(({ head, ...rest }) => ({
     ...rest,

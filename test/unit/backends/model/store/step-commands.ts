@@ -251,13 +251,10 @@ const replayWith = (plain: PlainJob) =>
       },
   )
 
-const read = fc.record({ idIn: target, after: fc.nat(3), headsOnly: fc.boolean() }).map(
-  ({ idIn, after, headsOnly }): Command =>
+const read = fc.record({ idIn: target, after: fc.nat(3), headsOnly: fc.boolean(), firstOnly: fc.boolean() }).map(
+  ({ idIn, after, ...options }): Command =>
     async (pair) => {
-      const id = idIn(pair)
-      const [state] = (await pair.send('job.states', { ids: [id] })).states
-      // The protocol defines `headsOnly` only for unfinished jobs.
-      await pair.send('job.steps', { queries: [{ id, after }], headsOnly: headsOnly && !isTerminal(state ?? 'dlq') })
+      await pair.send('job.steps', { queries: [{ id: idIn(pair), after }], ...options })
     },
 )
 

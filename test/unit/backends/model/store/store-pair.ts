@@ -2,8 +2,10 @@
  * Sends every call to a store and to the memory store, which is the reference, and compares the replies.
  * A store declares its allowed differences with a function that maps such a reply to the expected one.
  */
+
 import { expect } from 'vitest'
 import { MemoryStore } from '#dist/src/backends/memory/store.js'
+import type { JobSteps } from '#dist/src/backends/protocol/index.js'
 import {
   type Claim,
   type ClaimResult,
@@ -280,6 +282,12 @@ const byText = (a: unknown, b: unknown): number => (JSON.stringify(a) < JSON.str
 const withoutPositionValue = (job: object | null): object | null =>
   job !== null && 'position' in job ? { ...job, position: typeof job.position } : job
 
+/** The size of an omitted value depends on how a store encodes it. */
+const withoutSizes = (job: Partial<JobSteps> | null): object | null =>
+  job?.steps === undefined
+    ? job
+    : { ...job, steps: job.steps.map((step) => ({ ...step, omittedBytes: typeof step.omittedBytes })) }
+
 /** If one call finishes a head and its successor, a store may release the successor first, which sets its run time. */
 function withoutUnusedRunTime(job: Partial<StoredJob> | null): object | null {
   const finishedUnstarted = job?.attempts === 0 && (job.state === 'cancelled' || job.state === 'dlq')
@@ -312,7 +320,8 @@ function normal(reply: Reply<MessageType>): unknown {
   if ('results' in reply) return { ...reply, results: reply.results.map(withoutInterimState) }
   // A store may read its clock only together with a job.
   if ('jobs' in reply && reply.jobs.every((job) => job === null)) return { ...reply, nowMs: null }
-  if ('jobs' in reply) return { ...reply, jobs: reply.jobs.map(withoutUnusedRunTime).map(withoutPositionValue) }
+  if ('jobs' in reply)
+    return { ...reply, jobs: reply.jobs.map(withoutUnusedRunTime).map(withoutPositionValue).map(withoutSizes) }
   if ('expired' in reply) return { ...reply, expired: [...reply.expired].sort(byText) }
   if ('workers' in reply) return { ...reply, workers: [...reply.workers].sort(byText) }
   if ('policies' in reply) return { ...reply, policies: [...reply.policies].sort(byText) }
