@@ -2,7 +2,9 @@
  * Finds the errors of the steps that were retried durably. The statistics count their tries per job type, but only
  * checkpoints have the errors. A refresh reads a few jobs of a few types, and only if their count has changed.
  */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { withStepValue } from '../../actors/kernel/store-reads.ts'
 import type { SeriesBucket } from '../../backends/protocol/index.ts'
 import type { JobId } from '../../core/job.ts'
 import { stepTriesIn } from '../../core/series.ts'
@@ -14,7 +16,7 @@ import {
   reportedBackoffs,
   worstTypes,
 } from '../../observe/findings/step-retries.ts'
-import { headOf } from '../../rules/steps/checkpoint.ts'
+import { headOf, headText } from '../../rules/steps/checkpoint.ts'
 import type { ListedWorker } from '../../worker/worker-list.ts'
 import { causeOf } from '../causes.ts'
 import { ATTEMPTS_MAX, REPORT_DELAY_MS, type RetriedAttempt, type RetrySample, sampleOf } from './retry-samples.ts'
@@ -47,18 +49,15 @@ export function sampleStepRetries(
 }
 
 async function readTries(ids: readonly JobId[], backend: BackendActor): Promise<readonly [string, RetriedAttempt][]> {
-  const queries = [...(await readSomeHeads(ids, backend))].flatMap(([id, { heads }]) => {
-    const numbers = heads.flatMap(({ number, head }) => (isRetriedError(head) ? number : []))
-    const first = numbers.find((number) => number > (numbers.at(-1) ?? 0) - CHECKPOINTS_MAX)
-    return first === undefined ? [] : { id, after: first - 1 }
+  const reads = [...(await readSomeHeads(ids, backend))].flatMap(([jobId, { heads }]) => {
+    const tries = heads.filter(({ head }) => isRetriedError(head))
+    const recent = tries.filter(({ number }) => number > (tries.at(-1)?.number ?? 0) - CHECKPOINTS_MAX)
+    return recent.map(async ({ head, ...stored }): Promise<[string, RetriedAttempt][]> => {
+      const step = await withStepValue(jobId, { ...stored, head: headText(head) }, backend)
+      const failure = step === null ? undefined : headOf(step).failure
+      if (failure === undefined) return []
+      return [[`${jobId} ${stored.number}`, { jobId, at: stored.at, failure, causeId: causeOf(failure).id }]]
+    })
   })
-  const jobs = queries.length === 0 ? [] : (await backend.ask('job.steps', { queries })).jobs
-  return queries.flatMap(({ id: jobId }, index) =>
-    (jobs[index]?.steps ?? []).flatMap((step): [string, RetriedAttempt][] => {
-      const head = headOf(step)
-      const { failure } = head
-      if (!isRetriedError(head) || failure === undefined) return []
-      return [[`${jobId} ${step.number}`, { jobId, at: step.at, failure, causeId: causeOf(failure).id }]]
-    }),
-  )
+  return (await Promise.all(reads)).flat()
 }

@@ -52,8 +52,11 @@ export interface ListedEntity extends Pick<EntityContent, 'header'> {
 
 export interface StoredEntity extends ListedEntity, EntityContent {}
 
+/** As `unlessWrittenBy`, it matches every record, for a caller that needs only the header. */
+export const ANY_WRITER = '*'
+
 export interface EntityQuery extends EntityAddress {
-  /** If this job wrote the record, the caller already has the state, and the reply leaves it empty. */
+  /** If this job wrote the record, the caller already has the state, and the reply leaves it empty. See `ANY_WRITER`. */
   readonly unlessWrittenBy?: JobId
 }
 

@@ -22,19 +22,25 @@ export async function* eachJob(
     for await (const { jobs } of readInParts(batch, backend, page)) yield* jobs.filter((job) => job !== null)
 }
 
-/** Yields the jobs that exist, each with the ids of all its triggers: follow-up tasks that are stored as children. */
+/**
+ * Yields the jobs that exist, without their values. Each comes with the ids of all its triggers: follow-up tasks that
+ * are stored as children.
+ */
 export async function* eachWithTriggers(
   ids: readonly JobId[],
   backend: BackendActor,
 ): AsyncGenerator<readonly [StoredJob, readonly string[]]> {
-  for await (const job of eachJob(ids, backend, { childrenAfter: TRIGGER_PREFIX })) {
-    let page = job.children?.ids ?? []
-    const triggers = [...page]
-    while (page.length >= CHILDREN_MAX) {
-      page = await childrenAfter(job.id, page.at(-1) ?? '', backend)
-      triggers.push(...page)
+  for (const batch of batchesOf(ids, BATCH_SIZE)) {
+    const { jobs } = await backend.ask('job.get', { ids: batch, ...WITHOUT_VALUES, childrenAfter: TRIGGER_PREFIX })
+    for (const job of jobs.filter((each) => each !== null)) {
+      let page = job.children?.ids ?? []
+      const triggers = [...page]
+      while (page.length >= CHILDREN_MAX) {
+        page = await childrenAfter(job.id, page.at(-1) ?? '', backend)
+        triggers.push(...page)
+      }
+      yield [job, triggers]
     }
-    yield [job, triggers]
   }
 }
 

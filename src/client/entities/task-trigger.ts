@@ -2,9 +2,11 @@
  * Sends an entity the failure of a task whose job was dead-lettered, cancelled or removed, or whose result message was
  * cancelled or removed. A repeated failure is harmless, because the entity handles only one result per task.
  */
+
 import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { lacksCodecFor } from '../../actors/kernel/blobs.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import { isWrapped } from '../../backends/value/envelope.ts'
@@ -59,7 +61,7 @@ export class TaskTrigger implements TriggerHandler {
     }
     // Only a process with the entity's codec can encrypt the message.
     if (lacksCodecFor(backend, record.state)) return false
-    const [source = null] = (await backend.ask('job.get', { ids: [id] })).jobs
+    const [source = null] = (await backend.ask('job.get', { ids: [id], ...WITHOUT_VALUES })).jobs
     if (source !== null && isWrapped(envelopeOf(toHookFailure(source)))) return false
     const jobs = [this.#failureJob(id, task, source)]
     const [result] = (await backend.ask('job.enqueue', { jobs, whenFull: 'reserve' })).results

@@ -13,7 +13,7 @@
 import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import { readInParts } from '../../actors/kernel/job-reads.ts'
+import { readInParts, WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { EnqueueResult, StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import { isWrapped, unreadableError } from '../../backends/value/envelope.ts'
@@ -45,6 +45,11 @@ export interface HookTriggerContext extends HookJobContext {
 /** The batch is small because job records include their inputs. */
 const BATCH_SIZE = 20
 
+interface PendingHook {
+  readonly source: StoredJob
+  readonly hook: DueHook
+}
+
 export class HookTrigger implements TriggerHandler {
   readonly #context: HookTriggerContext
   readonly #copying = new Set<JobId>()
@@ -58,17 +63,24 @@ export class HookTrigger implements TriggerHandler {
     const [completed, failed] = [new Set<JobId>(), new Set<JobId>()]
     for (const { parent, state } of triggers) (state === 'completed' ? completed : failed).add(parent)
     this.#context.unpin([...completed], 1)
+    const { backend } = this.#context
+    const page = { childrenAfter: BEFORE_HOOK_TRIGGERS }
     const postponed = new Set<JobId>()
-    for (const ids of batchesOf([...failed], BATCH_SIZE))
-      for await (const { jobs } of readInParts(ids, this.#context.backend, { childrenAfter: BEFORE_HOOK_TRIGGERS }))
+    for (const batch of batchesOf([...failed], BATCH_SIZE)) {
+      // A trigger can run again long after its hook job was enqueued, and then needs no input.
+      const { jobs: records } = await backend.ask('job.get', { ids: batch, ...WITHOUT_VALUES, ...page })
+      const ids = this.#selectPending(records).map(({ source }) => source.id)
+      if (ids.length === 0) continue
+      for await (const { jobs } of readInParts(ids, backend, page))
         for (const { id } of await this.#enqueuePending(jobs)) postponed.add(id)
+    }
     return triggers.filter(({ parent }) => postponed.has(parent))
   }
 
-  /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was postponed. */
-  async #enqueuePending(jobs: readonly (StoredJob | null)[], mayTransfer = false): Promise<readonly StoredJob[]> {
-    const { backend, unpin } = this.#context
-    const pending: { readonly source: StoredJob; readonly hook: DueHook }[] = []
+  /** Returns the jobs that still need a hook job, and unpins those that need none. */
+  #selectPending(jobs: readonly (StoredJob | null)[]): readonly PendingHook[] {
+    const { unpin } = this.#context
+    const pending: PendingHook[] = []
     for (const source of jobs) {
       // A job that was removed has no record, and therefore no hooks.
       if (source === null || !isTerminal(source.state)) continue
@@ -80,6 +92,13 @@ export class HookTrigger implements TriggerHandler {
       else if (hook === null) unpin([source.id], 1)
       else pending.push({ source, hook })
     }
+    return pending
+  }
+
+  /** Enqueues the hook jobs that these jobs still need. Returns the jobs whose hook job was postponed. */
+  async #enqueuePending(jobs: readonly (StoredJob | null)[], mayTransfer = false): Promise<readonly StoredJob[]> {
+    const { backend, unpin } = this.#context
+    const pending = this.#selectPending(jobs)
     const { serverChanges } = backend
     const isStored = await Promise.all(pending.map(({ source, hook }) => this.#enqueue(source, hook, mayTransfer)))
     const sources = pending.map(({ source }) => source)

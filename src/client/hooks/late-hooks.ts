@@ -16,7 +16,6 @@ import type { AttemptCounts } from '../../backends/rules.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import {
-  BEFORE_HOOK_TRIGGERS,
   findDueHook,
   HOOK_ENQUEUED_MARKER,
   HOOK_TRIGGER,
@@ -28,6 +27,7 @@ import { isTerminal, type JobId } from '../../core/job.ts'
 import { isAuxiliaryJob } from '../../core/origin.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import { createDependencies } from '../dependencies/parents.ts'
+import { readWithTriggers } from '../dependencies/relatives.ts'
 import type { HookTrigger } from './hook-trigger.ts'
 import {
   type DefinedJob,
@@ -155,8 +155,8 @@ export class LateHooks implements TriggerHandler {
       const name = hookNameFor(listed.state)
       const isExpected = name !== null && findDefinition([worker], listed)?.hooks?.[name] !== undefined
       if (!isExpected || isAuxiliaryJob(listed) || findDueHook(listed) !== null || !isRecent(listed)) continue
-      const [job] = (await backend.ask('job.get', { ids: [listed.id], childrenAfter: BEFORE_HOOK_TRIGGERS })).jobs
-      if (job == null || !isTerminal(job.state)) continue
+      const [job] = await readWithTriggers([listed.id], backend)
+      if (job === undefined || !isTerminal(job.state)) continue
       if (findDueHook(job) === null) missed.push(job.id)
       // A process may have died between attaching the hook to the finished job and enqueueing it.
       else if (job.children?.ids.includes(HOOK_ENQUEUED_MARKER) !== true)

@@ -8,7 +8,7 @@ import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import { LOCK_WAIT_MS } from '../../actors/kernel/lock-backoff.ts'
 import { batched } from '../../actors/kernel/merger.ts'
-import { readStates, readSteps } from '../../actors/kernel/store-reads.ts'
+import { readStates, readStepHeads } from '../../actors/kernel/store-reads.ts'
 import { encodeValue } from '../../backends/codec.ts'
 import type { LockWait, ParentNotification, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
@@ -16,7 +16,7 @@ import { BEFORE_HOOK_TRIGGERS } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
-import { headOf } from '../../rules/steps/checkpoint.ts'
+import type { StepHead } from '../../rules/steps/checkpoint.ts'
 import { type Group, groupSignal, groupTrigger } from '../../rules/steps/sub-jobs.ts'
 import type { CancelledWaiters } from '../limits/cancelled-waiters.ts'
 import type { States } from './group-scan.ts'
@@ -87,10 +87,8 @@ export class GroupStore {
 
   /** Returns true if a checkpoint of the caller confirms that all sub-jobs of the group are enqueued. */
   async isEnqueued(group: Group): Promise<boolean> {
-    const checkpoints = await readSteps(group.caller, this.#context.backend)
-    return checkpoints
-      .map(headOf)
-      .some(({ isEnqueued, signal }) => isEnqueued === true && signal === groupSignal(group))
+    const confirms = ({ isEnqueued, signal }: StepHead): boolean => isEnqueued === true && signal === groupSignal(group)
+    return (await readStepHeads(group.caller, this.#context.backend, confirms)).length > 0
   }
 
   /** Cancels sub-jobs. Without `force`, a running job is only asked to stop, and the result is then false. */

@@ -4,6 +4,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { invalidArgument } from '../../core/errors.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
@@ -34,7 +35,9 @@ export async function rejectInvokeCycle(call: OrderedCall, backend: BackendActor
   let { caller: id, isDetached } = call
   let blocksOtherJobs = false
   for (;;) {
-    const [job = null] = (await backend.ask('job.get', { ids: [id], childrenAfter: SUB_JOB_TRIGGER_PREFIX })).jobs
+    const [job = null] = (
+      await backend.ask('job.get', { ids: [id], ...WITHOUT_VALUES, childrenAfter: SUB_JOB_TRIGGER_PREFIX })
+    ).jobs
     if (job === null || isTerminal(job.state)) return blocksOtherJobs
     if (job.queue === queue && (sequences.size === 0 || sequences.has(job.sequence))) {
       if (call.isAsk && !isDetached) throw askCycleError(job.type)

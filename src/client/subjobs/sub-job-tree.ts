@@ -2,8 +2,10 @@
  * Follows the calls of sub-jobs down from a caller and up from a sub-job, so that a failure hook starts only after the
  * attached sub-jobs of its job have stopped. Both directions read the triggers of the jobs, and end at a detached call.
  */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import type { FinishedParent, StoredJob } from '../../backends/protocol/index.ts'
+import { LAST_CHECKPOINT } from '../../backends/protocol/index.ts'
 import { HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, warnOfHookOverlap } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
 import type { Warn } from '../../core/telemetry.ts'
@@ -72,7 +74,10 @@ export class SubJobTree {
 
   async #mayStillEnqueue({ id, finishedAt }: StoredJob, group: Group): Promise<boolean> {
     if (await this.#store.isEnqueued(group)) return false
-    const { nowMs } = await this.#context.backend.ask('job.steps', { queries: [{ id, after: 0 }] })
+    const { nowMs } = await this.#context.backend.ask('job.steps', {
+      queries: [{ id, after: LAST_CHECKPOINT }],
+      headsOnly: true,
+    })
     return nowMs - (finishedAt ?? 0) < LATE_ENQUEUE_MS
   }
 

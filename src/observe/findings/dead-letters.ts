@@ -1,7 +1,9 @@
 /** Finds the recent dead letters that were not replayed, and the machines that a dead letter has left stuck. */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { newestReplayId, readReplays } from '../../actors/kernel/replay-reads.ts'
 import { readStates } from '../../actors/kernel/store-reads.ts'
+import { ANY_WRITER } from '../../backends/protocol/index.ts'
 import { isTerminal, type JobId, type JobRecord } from '../../core/job.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 import { parseHeader } from '../../rules/entities/header.ts'
@@ -58,7 +60,12 @@ export async function readUnresolved(
 async function readAwaited(jobs: readonly JobRecord[], backend: BackendActor): Promise<ReadonlySet<JobId>> {
   const awaited = new Set<JobId>()
   for (const chunk of chunksOf(jobs, () => 1, { size: ENTITIES_PER_READ })) {
-    const queries = chunk.map(({ queue, type, entity }) => ({ queue, name: type, key: entity?.key ?? '' }))
+    const queries = chunk.map(({ queue, type, entity }) => ({
+      queue,
+      name: type,
+      key: entity?.key ?? '',
+      unlessWrittenBy: ANY_WRITER,
+    }))
     const { entities } = await backend.ask('entity.get', { queries })
     for (const [index, { id, entity }] of chunk.entries()) {
       const stored = entities[index]

@@ -4,6 +4,7 @@
  */
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
+import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { QueueStats, RateLimit, SeriesBucket, SeriesPoint } from '../../backends/protocol/index.ts'
 import { stepTriesIn } from '../../core/series.ts'
 import { awaitsBackoff } from '../../core/steps/backoff.ts'
@@ -77,7 +78,7 @@ async function readBlockedSequence(
     if (key === undefined || seen.has(key) || seen.size === SEQUENCES_MAX || nowMs - createdAt < GRACE_MS) continue
     seen.add(key)
     const { ids } = await backend.ask('sequence.get', { queue, key, id, limit: 1 })
-    const [head] = ids.length === 0 ? [] : (await backend.ask('job.get', { ids })).jobs
+    const [head] = ids.length === 0 ? [] : (await backend.ask('job.get', { ids, ...WITHOUT_VALUES })).jobs
     if (head == null) continue
     const report = (level: Finding['level'], blocker: string): readonly Finding[] => {
       const text = `${type} has waited ${formatDuration(nowMs - createdAt)}; its sequence is blocked by ${blocker}`

@@ -2,8 +2,9 @@
  * Judges the durable retries of steps. The statistics say which job types have them, so a store in which no step fails
  * pays no read, however many jobs sleep in it.
  */
+
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import type { QueueType, SeriesPoint, StoredJob } from '../../backends/protocol/index.ts'
+import type { QueueType, SeriesPoint, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
 import { queueOf } from '../../backends/shared/retention.ts'
 import type { JobId } from '../../core/job.ts'
 import { outcomeIn, type SeriesNumbers, stepTriesIn } from '../../core/series.ts'
@@ -47,9 +48,7 @@ export const reportedBackoffs = ({ queue, type }: QueueType, workers: readonly L
 export const listBackoffs = async ({ queue, type }: QueueType, backend: BackendActor): Promise<readonly StoredJob[]> =>
   (await backend.ask('job.list', { ...NEWEST, queue, type })).jobs.filter(awaitsBackoff)
 
-export interface StoredHead {
-  readonly number: number
-  readonly at: number
+export interface StoredHead extends Omit<StoredCheckpoint, 'head'> {
   readonly head: StepHead
 }
 
@@ -67,7 +66,7 @@ export async function readSomeHeads(
     const { jobs } = await backend.ask('job.steps', { queries, headsOnly: true })
     queries = queries.flatMap(({ id }, index) => {
       const { steps = [], more = false } = jobs[index] ?? {}
-      const heads = steps.map((step) => ({ number: step.number, at: step.at, head: headOf(step) }))
+      const heads = steps.map((step) => ({ ...step, head: headOf(step) }))
       found.set(id, { heads: [...(found.get(id)?.heads ?? []), ...heads], isPartial: more })
       return more ? { id, after: steps.at(-1)?.number ?? 0 } : []
     })

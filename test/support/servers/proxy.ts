@@ -46,6 +46,8 @@ export interface ProxyCounters {
   /** The number of chunks sent by clients and by servers. */
   requests: number
   replies: number
+  /** The bytes sent by servers. */
+  replyBytes: number
   droppedRequests: number
   droppedReplies: number
   cut: number
@@ -87,6 +89,7 @@ export class FaultProxy {
     refused: 0,
     requests: 0,
     replies: 0,
+    replyBytes: 0,
     droppedRequests: 0,
     droppedReplies: 0,
     cut: 0,
@@ -232,6 +235,7 @@ export class FaultProxy {
 
   #reply(link: Link, piece: Buffer): void {
     this.counters.replies += 1
+    this.counters.replyBytes += piece.length
     const fault = this.#fault
     const { mode } = fault
     if (mode === 'blackhole') link.replies = 'drop'

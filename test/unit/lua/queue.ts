@@ -327,7 +327,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
   ]
   const calls: Record<ScriptName, readonly Argument[]> = {
     archive_close: [1],
-    archive_drop: ['b1', 1, 'mcold', 'mnone'],
+    archive_drop: ['b1', 1],
     archive_probe: [0, 1, 1],
     archive_read: [0, 1000, 0, 'hot', 'cold', 'none'],
     archive_restore: ['b1', 'cold', digestOf('part'), 'i', 'j1', 'o', 'j2'],
@@ -389,7 +389,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     signal_finished: ['r1', 'other key'],
     signal_forward: ['1', 'r1', 'lane/n9'],
     signal_keep: ['1000', 'r1', 'kept', '"paid"', 'j1'],
-    job_steps: [9, 1000, 0, ...everyId.flatMap((id) => [id, 0])],
+    job_steps: [9, 1000, 0, 0, ...everyId.flatMap((id) => [id, 0])],
     job_ack_and_claim: [
       ...[5, WORKER, 'n3', 60_000, 0],
       ...[1, 1, 1, acks.length],

@@ -134,7 +134,8 @@ export class Postponements {
     const delayed = [...(this.#delayed.get(key) ?? [])]
     if (this.#delayed.delete(key) && this.#delayed.size === 0) this.#lastDueAt = Number.NEGATIVE_INFINITY
     for (const batch of batchesOf(delayed, PROMOTE_BATCH_SIZE)) {
-      const { jobs } = await backend.ask('job.steps', { queries: batch.map(([id]) => ({ id, after: 0 })) })
+      const queries = batch.map(([id]) => ({ id, after: 0 }))
+      const { jobs } = await backend.ask('job.steps', { queries, headsOnly: true })
       // Promoting a job with steps could end its sleep.
       const withoutSteps = batch.filter((_, index) => jobs[index]?.steps.length === 0 && !jobs[index].more)
       // A message that is due soon may have run by the time of this call, and may then wait for a retry.

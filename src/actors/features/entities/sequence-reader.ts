@@ -6,7 +6,7 @@ import { originOf } from '../../../core/origin.ts'
 import { batchesOf } from '../../../core/values/chunks.ts'
 import { headOf } from '../../../rules/steps/checkpoint.ts'
 import type { BackendActor } from '../../kernel/backend-actor.ts'
-import { readInParts } from '../../kernel/job-reads.ts'
+import { WITHOUT_VALUES } from '../../kernel/job-reads.ts'
 import { readStates } from '../../kernel/store-reads.ts'
 
 /** The parts of a message that never change. */
@@ -18,7 +18,7 @@ export interface QueuedMessage {
 
 const MESSAGES_MAX = 10_000
 const CACHE_SIZE = 2 * MESSAGES_MAX
-/** A job is read with its payload. */
+/** A job is read with its progress. */
 const READ_BATCH_SIZE = 20
 const PROMOTE_BATCH_SIZE = 100
 
@@ -41,10 +41,10 @@ export class SequenceReader {
     return this.#readStates(ids)
   }
 
-  /** Skips deleted jobs. */
+  /** Skips deleted jobs, and omits inputs and outputs. */
   async *jobs(allIds: readonly JobId[]): AsyncGenerator<StoredJob> {
     for (const ids of batchesOf(allIds, READ_BATCH_SIZE))
-      for await (const { jobs } of readInParts(ids, this.backend)) for (const job of jobs) if (job !== null) yield job
+      yield* (await this.backend.ask('job.get', { ids, ...WITHOUT_VALUES })).jobs.filter((job) => job !== null)
   }
 
   /** Returns the messages that wait behind `head`, in order. */
@@ -68,7 +68,7 @@ export class SequenceReader {
   }
 
   async hasCheckpoints(id: JobId): Promise<boolean> {
-    const { jobs } = await this.backend.ask('job.steps', { queries: [{ id, after: 0 }] })
+    const { jobs } = await this.backend.ask('job.steps', { queries: [{ id, after: 0 }], headsOnly: true })
     return jobs[0]?.steps.some((step) => headOf(step).keysOf === undefined) === true
   }
 

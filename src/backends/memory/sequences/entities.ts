@@ -1,6 +1,8 @@
 /** The entities of the memory store. An entity is keyed state that jobs write. Its kind is its queue and name. */
+
 import type { JobDefinition } from '../../../core/job.ts'
 import type { EntityKind, EntityWrite, Reply, Request, StoredEntity } from '../../protocol/index.ts'
+import { ANY_WRITER } from '../../protocol/index.ts'
 
 interface KindRecords extends EntityKind {
   readonly byKey: Map<string, StoredEntity>
@@ -43,7 +45,8 @@ export class Entities {
   get({ queries }: Request<'entity.get'>, nowMs: number): Reply<'entity.get'> {
     const entities = queries.map((query) => {
       const entity = this.recordsByKind.get(kindId(query))?.byKey.get(query.key) ?? null
-      return entity !== null && entity.writtenBy === query.unlessWrittenBy ? { ...entity, state: '' } : entity
+      const omitsState = query.unlessWrittenBy === ANY_WRITER || query.unlessWrittenBy === entity?.writtenBy
+      return entity !== null && omitsState ? { ...entity, state: '' } : entity
     })
     return { entities, nowMs }
   }

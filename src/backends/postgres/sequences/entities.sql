@@ -21,11 +21,11 @@ LIMIT 1
 
 -- name: entity_get
 -- Returns one row per requested key, whether or not the record exists. It omits the state if the job `known_writer`
--- wrote it, because the caller has that state cached.
+-- wrote it, because the caller has that state cached. `*` matches every job.
 --! rows: queue text, name text, key text, known_writer text
 SELECT
   entity.key, header, written_by, updated_at,
-  CASE WHEN written_by IS DISTINCT FROM input.known_writer THEN @value_as_text(state) END AS state, @now_ms AS now
+  CASE WHEN input.known_writer IN (written_by, '*') THEN NULL ELSE @value_as_text(state) END AS state, @now_ms AS now
 FROM :input_rows
 LEFT JOIN LATERAL (SELECT * FROM holdfast.entity AS entity WHERE @entity_by_key(input) LIMIT 1) AS entity ON true
 ORDER BY input.i

@@ -3,7 +3,7 @@ import type { ScriptName } from '../../../lua/catalog.ts'
 import { Flag } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import type { RedisArgument, RedisReply } from '../connection/servers.ts'
-import { bufferOf, listOf, textOf } from '../reply.ts'
+import { bufferOf, listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, type RedisSession } from '../session.ts'
 
 export interface QueueContext {
@@ -59,21 +59,18 @@ export async function listBuckets(
   )
 }
 
-async function drop(context: QueueContext, bucket: string, isAudit: boolean, fields: Iterable<string>): Promise<void> {
-  const args = [bucket, isAudit ? Flag.ON : Flag.OFF, ...fields]
+/** Returns the number of parts that it has checked. */
+async function drop(context: QueueContext, bucket: string, fields: readonly string[] | 'all'): Promise<number> {
+  const args = fields === 'all' ? [bucket, Flag.ON] : [bucket, Flag.OFF, ...fields]
   const run = (): Promise<RedisReply> => runOnBucket(context, 'archive_drop', bucket, args)
-  if ((await run()) === 0 && (await context.session.detectTopic(context.queue))) await run()
+  return numberOf((await run()) ?? ((await context.session.detectTopic(context.queue)) ? await run() : null) ?? 0)
 }
 
 /**
  * Deletes the parts whose jobs were deleted without the trash: by hand, or by a release that has no archive. Returns the
  * number of parts that it has checked.
  */
-export async function auditBucket(context: QueueContext, bucket: string): Promise<number> {
-  const parts = await readBucket(context, bucket)
-  await drop(context, bucket, true, parts.keys())
-  return parts.size
-}
+export const auditBucket = (context: QueueContext, bucket: string): Promise<number> => drop(context, bucket, 'all')
 
 /** Deletes the archived values of the jobs that have been deleted. */
 export async function emptyTrash(context: QueueContext): Promise<void> {
@@ -89,7 +86,7 @@ export async function emptyTrash(context: QueueContext): Promise<void> {
       fields.push(member.slice(bucket.length + 1))
       fieldsByBucket.set(bucket, fields)
     }
-    for (const [bucket, fields] of fieldsByBucket) await drop(context, bucket, false, fields)
+    for (const [bucket, fields] of fieldsByBucket) await drop(context, bucket, fields)
     if (members.length < BATCH.leases) return
     after = `(${members.at(-1)}`
   }

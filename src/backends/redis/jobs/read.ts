@@ -205,7 +205,9 @@ export function readJobs(
   detail: 'values' | 'attempts' | 'plain',
   { sizeOf = () => 0, valueBytesMax }: { sizeOf?: (id: string) => number; valueBytesMax?: number | undefined } = {},
 ): Promise<readonly (JobView | null)[]> {
-  const { letter, count, kinds } = READS[detail]
+  const { letter, count } = READS[detail]
+  // The archive does not record the size of a value, so any other limit is applied after the value has been read.
+  const { kinds } = READS[valueBytesMax === 0 ? 'plain' : detail]
   return mapInBatches(ids, { idOf: (id) => id, maxItems: count, sizeOf, fallback: null }, async (queue, chunk) => {
     const idsInQueue = chunk.map(({ idInQueue }) => idInQueue)
     const readRows = async (wanted = idsInQueue): Promise<readonly RedisReply[]> => {

@@ -4,6 +4,7 @@ import type { JobId } from '../../../core/job.ts'
 import { EffectCode, KnownWriter } from '../../../lua/key-map/codes.ts'
 import { Key } from '../../../lua/key-map/keys.ts'
 import type { CompletionEffects, ListedEntity, Reply, Request, StoredEntity } from '../../protocol/index.ts'
+import { ANY_WRITER } from '../../protocol/index.ts'
 import type { RedisArgument } from '../connection/servers.ts'
 import { encodeJobs } from '../jobs/job-json.ts'
 import { bufferOf, listOf, numberOf, storedValue, textOf } from '../reply.ts'
@@ -93,7 +94,7 @@ export async function listEntities(
     const members = listOf(await session.servers.command('ZRANGEBYLEX', index, range)).map(textOf)
     if (members.length === 0) break
     const keys = members.map((member) => member.slice(memberOf(name, '').length))
-    const queries = keys.map((key) => ({ queue, name, key, unlessWrittenBy: KnownWriter.ANY }))
+    const queries = keys.map((key) => ({ queue, name, key, unlessWrittenBy: ANY_WRITER }))
     const found = (await getEntities(session, { queries })).entities.filter((entity) => entity !== null)
     for (const { state: _state, ...listed } of found) entities.push(listed)
     from = `(${members.at(-1)}`

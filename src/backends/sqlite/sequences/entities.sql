@@ -21,9 +21,9 @@ LIMIT 1
 
 -- name: entity_get
 -- Returns one row per requested key, whether or not the record exists. It omits the state if the job `known_writer`
--- wrote it, because the caller has that state cached.
+-- wrote it, because the caller has that state cached. `*` matches every job.
 --! positional
-SELECT key, header, written_by, updated_at, iif(written_by IS :known_writer, NULL, state) AS state, :now AS now
+SELECT key, header, written_by, updated_at, iif(:known_writer IN (written_by, '*'), NULL, state) AS state, :now AS now
 FROM (SELECT 1)
 LEFT JOIN holdfast_entity INDEXED BY holdfast_entity_key ON @entity_by_key
 
