@@ -30,7 +30,7 @@ local function append_value(list, field_prefix, number, id)
   if not text then return end -- a job that inherited only some checkpoints of another job has gaps
   list[#list + 1] = number
   local head = heads_only == '1' and string.match(text, '^[^\n]*\n')
-  list[#list + 1] = head and head .. (#text - #head) or text
+  list[#list + 1] = head and head .. Encoding.JSON .. (#text - #head - #Encoding.JSON) or text
   bytes, value_count = bytes + #text, value_count + 1
 end
 

@@ -36,6 +36,7 @@ export function entityStoreSuite({ harness }: SuiteContext): void {
           expect(record).toMatchObject({ key: 'k', header: '{"a":"|\\n"}', writtenBy: job.id })
           expect(typeof record?.state === 'string' ? record.state : new Uint8Array(record?.state ?? [])).toEqual(state)
           expect(await read(raw, { unlessWrittenBy: job.id })).toMatchObject({ state: '', writtenBy: job.id })
+          expect(await read(raw, { unlessWrittenBy: '*' })).toMatchObject({ state: '', writtenBy: job.id })
         }
       await harness().advance(100 * HOUR)
       await maintain(raw)

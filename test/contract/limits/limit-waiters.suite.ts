@@ -86,12 +86,18 @@ export function limitWaitersSuite({ harness }: SuiteContext): void {
     const queries = [{ id, after: 0 }]
     const [whole] = (await raw.call('job.steps', { queries })).jobs
     const [echo, nap] = whole?.steps ?? []
-    expect((await raw.call('job.steps', { queries, headsOnly: true })).jobs).toEqual([
+    const read = async () => [
+      ...(await raw.call('job.steps', { queries, headsOnly: true })).jobs,
+      ...(await raw.call('job.steps', { queries, firstOnly: true })).jobs,
+    ]
+    const pages = [
       { ...whole, steps: [{ ...echo, value: '', omittedBytes: '"text"'.length }, nap], signals: [] },
-    ])
-    expect((await raw.call('job.steps', { queries, firstOnly: true })).jobs).toEqual([
       { ...whole, steps: [echo], more: true, signals: [] },
-    ])
+    ]
+    expect(await read()).toEqual(pages)
+    // Stores move the checkpoints of a finished job.
+    await hf.cancel(id)
+    expect(await read()).toEqual(pages)
   })
 
   it('forgets an idle key', async () => {

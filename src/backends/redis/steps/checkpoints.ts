@@ -6,7 +6,7 @@
 import type { JobDefinition, JobId, Payload } from '../../../core/job.ts'
 import { SignalCode } from '../../../lua/key-map/codes.ts'
 import { Key, StepField } from '../../../lua/key-map/keys.ts'
-import { StepHeader, ValueKind } from '../../../lua/key-map/records.ts'
+import { Encoding, StepHeader, ValueKind } from '../../../lua/key-map/records.ts'
 import {
   inheritedSignal,
   type JobSteps,
@@ -102,7 +102,8 @@ function withArchivedSteps(
 /** Does what job_steps.lua does for `heads_only`. */
 function withSizeAsValue(entry: Buffer): Buffer {
   const valueStart = entry.indexOf('\n') + 1
-  return Buffer.concat([entry.subarray(0, valueStart), Buffer.from(String(entry.length - valueStart))])
+  const size = entry.length - valueStart - Encoding.JSON.length
+  return Buffer.concat([entry.subarray(0, valueStart), Buffer.from(Encoding.JSON + size)])
 }
 
 const decodePage = ([records, more, signals, signalCount]: readonly RedisReply[], headsOnly: boolean): JobSteps => ({
