@@ -12,6 +12,7 @@ const BURST = 100
 const TOKEN_MS = 10
 /** A report waits for its write only if no other report has waited within this time. */
 const AWAIT_EVERY_MS = 250
+const RESOLVED = Promise.resolve()
 
 export class ThreadProgress {
   readonly #scope: TaskScope
@@ -44,7 +45,7 @@ export class ThreadProgress {
       this.#latest = { value }
       this.#timer ??= setTimeout(() => this.#flush(), waitMs).unref()
     }
-    return Promise.resolve()
+    return RESOLVED
   }
 
   #send(value: unknown): void {

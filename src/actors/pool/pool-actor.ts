@@ -39,6 +39,7 @@ export interface PoolOptions<Entry = PoolHandler>
   readonly modules: readonly Entry[]
   readonly metrics?: ProcessOptions['metrics']
   readonly onLateReturn?: ProcessOptions['onLateReturn']
+  readonly lateServices?: ProcessOptions['lateServices']
   /** Returns how many attempts of a handler can run at once, apart from the limit of slots. */
   readonly maxRunning?: (handler: Entry) => number
   /** Records the threads and processes that cannot be terminated. */
@@ -117,6 +118,7 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
       lost: options.lost ?? new LostSlots(),
       metrics: options.metrics,
       onLateReturn: options.onLateReturn,
+      lateServices: options.lateServices,
       modules: [...new Set(modules.map(({ module }) => module.href))],
       uses: modules.map(({ module, entity }) => ({
         href: module.href,

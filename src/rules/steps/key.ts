@@ -11,6 +11,7 @@ import { resolveDeduplication } from '../../definitions/deduplication.ts'
 import { parseAfter } from '../../definitions/dependencies.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import { resolveSequence } from '../../definitions/sequence.ts'
+import type { PublishOptions } from '../../definitions/stream.ts'
 
 /** The SHA-256 of the job ID and the step name, as 43 base64url characters. A job ID never contains a line break. */
 export const stepKey = (id: JobId, name: string): string => hash('sha256', `${id}\n${name}`, 'base64url')
@@ -30,6 +31,13 @@ export interface StepEnqueue {
   readonly handlerOptions?: EnqueueOptions
 }
 
+export interface StepPublish {
+  readonly stream: string
+  readonly type: string
+  readonly value: unknown
+  readonly options: PublishOptions | undefined
+}
+
 /** 132 bits in base64url. */
 const DIGEST_CHARS = 22
 
@@ -47,13 +55,27 @@ export class EnqueueKeys {
   next(enqueue: StepEnqueue, payloadBytesMax: number): EnqueueKey | null {
     try {
       const { digest, debounceDigest } = digestsOf(enqueue, payloadBytesMax)
-      const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
-      this.#occurrences.set(digest, occurrence)
-      const key = `${digest}:${occurrence}`
+      const key = this.#count(digest)
       return debounceDigest === null ? { key } : { key, debounce: { marker: debounceDigest, digest } }
     } catch {
       return null
     }
+  }
+
+  /** Like `next`, for an event of a stream. Its digest has two parts and that of a job three, so they never match. */
+  nextEvent({ stream, type, value, options }: StepPublish, payloadBytesMax: number): EnqueueKey | null {
+    try {
+      const target = encodeValue([stream, type, options?.key], 'options')
+      return { key: this.#count(digestOf([target, encodeValue(value, 'value', payloadBytesMax)])) }
+    } catch {
+      return null
+    }
+  }
+
+  #count(digest: string): string {
+    const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
+    this.#occurrences.set(digest, occurrence)
+    return `${digest}:${occurrence}`
   }
 }
 

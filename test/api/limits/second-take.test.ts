@@ -7,7 +7,9 @@ const takeTwice =
   (second: LimitDefinition, between?: () => unknown): Sync =>
   async (key, ctx) => {
     await ctx.take(all)
-    await between?.()
+    // Even `await undefined` would count as work.
+    const work = between?.()
+    if (work !== undefined) await work
     await ctx.take(second, { key })
   }
 

@@ -46,10 +46,10 @@ const STEP = `ctx.step('mail', () => { throw new PermanentError('bounced') })`
 const EVERYWHERE = ['inline', 'thread', 'process']
 
 /** Returns the distinct outcomes of the job in each place, with and without the workflow option. */
-async function run(body: string, places = EVERYWHERE, call = STEP): Promise<unknown> {
+async function run(body: string, places = EVERYWHERE, call = STEP, flags: string[] = []): Promise<unknown> {
   const cwd = mkdtempSync(join(root, 'app-'))
   writeFiles(cwd, { 'main.mjs': MAIN, 'job.mjs': handlerWith(body, call) })
-  const { stdout } = await promisify(execFile)(process.execPath, ['main.mjs', ...places], { cwd })
+  const { stdout } = await promisify(execFile)(process.execPath, [...flags, 'main.mjs', ...places], { cwd })
   return JSON.parse(stdout)
 }
 
@@ -94,9 +94,22 @@ it('wraps process.emit once for all copies of the package', async () => {
   expect(await run(body, ['inline'])).toEqual([true])
 })
 
-it("leaves a failed step to the application's listener", async () => {
-  const body = `let heard; process.once('unhandledRejection', () => { heard = 'heard' }); branch(); await reported; return heard`
-  expect(await run(body)).toEqual(['heard'])
+it("fails the job, and tells the application's listener", async () => {
+  const body = `const heard = new Promise((resolve) => process.once('unhandledRejection', resolve)); branch(); await heard`
+  expect(await run(body)).toEqual(['BAD_STEP'])
+})
+
+it('fails the job in the same way if Sentry is preloaded', async () => {
+  const flags = [`--import=${new URL('../../support/sentry.mjs', import.meta.url)}`]
+  expect(await run('[1].forEach(branch); await reported', EVERYWHERE, STEP, flags)).toEqual(['BAD_STEP'])
+})
+
+it('completes if the handler catches the error later, behind several wrappers of process.emit', async () => {
+  const body = `await ctx.step('first', () => { throw new PermanentError('bounced') }).catch(() => {})
+    const { emit } = process
+    process.emit = (...args) => emit.apply(process, args)
+    const sent = branch(); await reported; try { await sent } catch { return 'caught' }`
+  expect(await run(body, ['inline'])).toEqual(['caught'])
 })
 
 it.each([

@@ -2,6 +2,7 @@
  * Stores a receipt (key and job id) for each job that an unfinished step has enqueued. An idempotency key is removed
  * with its job, so with a short retention a retried step would enqueue that job again. Receipts are stored as
  * bookkeeping checkpoints of the enqueuing job instead. A step that finishes quickly never writes any.
+ * A published event has a receipt too, with its place instead of a job id.
  *
  * A debounced enqueue replaces the one before it, so its receipt does not prove that its input is the stored one. Each
  * debounce key therefore has a marker among the receipts, which holds the digest of the only input that the step has
@@ -108,7 +109,7 @@ export class StepReceipts {
       if (written !== null) continue
       owner.env.warn(
         { code: 'RECEIPTS_FULL', job_id: owner.job.id, type: owner.job.type },
-        'a step has enqueued more jobs than Holdfast can record. If the step runs again, it repeats the jobs that retention has removed. Split it into several steps',
+        'a step has enqueued more jobs or published more events than Holdfast can record. If the step runs again, it repeats those events, and the jobs that retention has removed. Split it into several steps',
       )
       break
     }

@@ -181,6 +181,7 @@ export class BatchCall implements AttemptOwner {
     if (this.isOver) return
     const { members, abortedBy } = this
     this.transport.flushProgress()
+    if (thrown === null) this.transport.afterReturn()
     this.isOver = true
     this.folder?.remove()
     this.env.spans.on?.endBatch(this.job, thrown)

@@ -17,6 +17,7 @@ import { LimitTakes } from '../../attempt/steps/limit-takes.ts'
 
 /** A report costs time for each job of the batch, so reports within this interval are merged. */
 const PROGRESS_INTERVAL_MS = 250
+const RESOLVED = Promise.resolve()
 
 export class BatchTransport extends InlineTransport {
   #log: JobLogger | null = null
@@ -40,7 +41,7 @@ export class BatchTransport extends InlineTransport {
     const { env, job, isOver } = this.batch
     if (isOver) throw leaseLost(job, 'its batch has ended')
     this.#progress = encodeValue(value, 'progress', progressBytesMax(env.payloadBytesMax))
-    if (this.#progressTimer !== null) return Promise.resolve()
+    if (this.#progressTimer !== null) return RESOLVED
     const stored = this.#report()
     this.#progressTimer = env.timers.set(() => this.flushProgress(), PROGRESS_INTERVAL_MS, true)
     return stored.then(() => undefined)
