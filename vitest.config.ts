@@ -62,9 +62,13 @@ export const base = defineConfig({
 function isolationOf(project: string): object {
   // Unlike a short-lived process, a shared one gains from the optimising compiler.
   const shared = { isolate: false, execArgv: COLLECT_LESS }
-  if (project === 'general') return { ...shared, setupFiles: ['./test/support/shared-process.ts'] }
-  return STORES.some((store) => store === project) ? shared : { isolate: true }
+  return project === 'general' || STORES.some((store) => store === project) ? shared : { isolate: true }
 }
+
+const setupFilesOf = (project: string): string[] => [
+  ...(project === 'general' ? ['./test/support/shared-process.ts'] : []),
+  ...(process.env.HOLDFAST_TEST_SET === 'sentry' ? ['./test/support/sentry.mjs'] : []),
+]
 
 // Without a limit of their own, the projects follow --maxWorkers.
 const { maxWorkers: _, ...settings } = base.test ?? {}
@@ -74,6 +78,7 @@ const projects = projectsOf(process.env.HOLDFAST_TEST_SET).map((project) => ({
     ...settings,
     ...project,
     ...isolationOf(project.name),
+    setupFiles: setupFilesOf(project.name),
     env: { ...settings.env, ...project.env },
     sequence: { ...settings.sequence, groupOrder: project.name === ALONE.project ? 1 : 0 },
   },

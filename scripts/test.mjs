@@ -34,6 +34,7 @@ const FILES_AT_ONCE = {
   stores: Math.ceil(CORES / 2),
   processes: CORES,
   release: CORES,
+  sentry: CORES + 1,
 }
 /** The conformance suites use short leases in real time, so they never run beside the process-heavy files. */
 const STORE_STAGES = [['conformance'], ['stores', 'processes']]
@@ -44,6 +45,7 @@ const RELEASE_PARTS = {
   processes: { stages: [['stores', 'processes']] },
   'other-stores': { stages: [['other-stores']] },
   slow: { stages: [['release']] },
+  sentry: { stages: [['sentry']] },
   planted: { scripts: [['test/tools/mutants/run.mjs']] },
   network: { scripts: [[NETWORK], [NETWORK, '--planted']] },
   compatibility: { scripts: [['scripts/test-compatibility.mjs']] },
@@ -53,7 +55,7 @@ const ofAllParts = (field) => Object.values(RELEASE_PARTS).flatMap((part) => par
 const MODES = {
   '--core': { stages: [['core']], seedPercent: 10, hasChecks: true },
   '--stores': { stages: STORE_STAGES, seedPercent: 10, chaosStores: 'fixed' },
-  '--all': { stages: ofAllParts('stages'), seedPercent: 10 },
+  '--all': { stages: ofAllParts('stages').filter(([set]) => set !== 'sentry'), seedPercent: 10 },
   '--release': { stages: ofAllParts('stages'), scripts: ofAllParts('scripts'), hasChecks: true },
   '--explore': { isExploring: true },
 }

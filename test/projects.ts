@@ -110,12 +110,21 @@ export interface Project {
   readonly env: Readonly<Record<string, string>>
 }
 
+/** The set `sentry` runs the tests of steps, waits, takes and sub-jobs again, with the Sentry SDK loaded. */
+const WITH_SENTRY = [
+  ...['steps', 'limits', 'subjobs'].flatMap((feature) => [`api/${feature}`, `contract/${feature}`]),
+  'api/every-store/workflows',
+]
+
+const isInSet = (entry: Entry, set: string): boolean =>
+  set === 'sentry' ? isIn(entry.file, WITH_SENTRY) : set === 'all' || setOf(entry) === set
+
 /** Returns the projects of one set, or of all sets. */
 export function projectsOf(set = 'all'): readonly Project[] {
-  if (set !== 'all' && !SETS.some((name) => name === set))
+  if (!['all', 'sentry', ...SETS].includes(set))
     throw new Error(`Unknown test set '${set}'. Choose from: ${SETS.join(', ')}.`)
   const projects = new Map<string, Project>()
-  for (const { project: name, file, env } of listEntries().filter((entry) => set === 'all' || setOf(entry) === set))
+  for (const { project: name, file, env } of listEntries().filter((entry) => isInSet(entry, set)))
     projects.set(name, { name, env, include: [...(projects.get(name)?.include ?? []), file] })
   return [...projects.values()]
 }
