@@ -148,6 +148,8 @@ export interface QueueRow {
   readonly completedPerSecond: number
   /** The estimated time to drain the ready jobs. Null if the queue is not shrinking or the rate is unknown. */
   readonly doneInMs: number | null
+  /** The time until the next job may start. Absent unless the queue's rate limit holds back its ready jobs. */
+  readonly nextStartInMs?: number
   /** The change in ready jobs per second, or null if there are too few samples. */
   readonly growth: number | null
   readonly lastHour: readonly (number | null)[]

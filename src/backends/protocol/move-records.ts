@@ -23,8 +23,14 @@ import type { Pause, QueueLimits } from './store-messages.ts'
 import type { GroupPosition, StoredEvent, StreamPartition, StreamRetention } from './stream-messages.ts'
 import type { Topic } from './topic-messages.ts'
 
-/** A token bucket as it is stored. Null if its debt is 0, or if it does not belong to the rate limit in effect. */
-export type MovedBucket = { readonly debt: number; readonly at: number } | null
+/** The recent starts under a rate limit, oldest first (see shared/start-log.ts). */
+export type StartLog = readonly (readonly [at: number, starts: number])[]
+
+/**
+ * A token bucket and its log of starts as they are stored, or null if both are empty. `debt` and `at` are 0 if the
+ * bucket is full, or does not belong to the rate limit in effect. An empty log is absent.
+ */
+export type MovedBucket = { readonly debt: number; readonly at: number; readonly log?: StartLog } | null
 
 /** A queue that has a limit, a pause or an expected wait, is fair, or is a topic. Other queues have no record. */
 export interface MovedQueue extends Required<QueueLimits> {

@@ -119,8 +119,7 @@ async function importQueues(
 async function importSettings({ source, store, report, findings }: QueueImport, options: ImportOptions): Promise<void> {
   const { paused, concurrency, max, duration } = await source.settings()
   if (report.queue !== withoutBraces(source.name)) findings.add('renamed', { detail: `the queue is ${report.queue}` })
-  // With the default burst, nearly twice BullMQ's limit could start in one period.
-  const rateFlag = max === undefined ? '' : ` --rate ${max}/${duration}ms/1`
+  const rateFlag = max === undefined ? '' : ` --rate ${max}/${duration}ms`
   const limitFlags = rateFlag + (concurrency === undefined ? '' : ` --max-in-flight ${concurrency}`)
   if (limitFlags !== '') findings.add('queueLimits', { detail: `holdfast limit ${report.queue}${limitFlags}` })
   const { fair, maxPerKey, ratePerKey } = await store.policy(report.queue)

@@ -13,7 +13,6 @@ interface Equivalent {
 const ATTEMPT_OPTIONS = ['maxAttempts', 'retry']
 const START_OPTIONS = ['runAt', 'startAt']
 const IN_MILLISECONDS = "A number is milliseconds; write seconds as a duration such as '30s'"
-const BURST_NOTE = 'It is a token bucket that allows limit starts at once, unless you set a lower burst'
 const IDEMPOTENCY_NOTE =
   'It drops every later job with the same key for as long as the first job is retained, even after that job has finished (by default 7 days, and forever for a dead letter)'
 
@@ -100,7 +99,7 @@ const EQUIVALENT_GROUPS: readonly (readonly [foreign: readonly string[], equival
     ['messageGroupId', 'MessageGroupId', 'orderingKey', 'sessionId', 'sequenceKey', 'fifo'],
     { names: ['sequence'], difference: 'It is a key. The next job with that key also runs after a dead letter' },
   ],
-  [['limiter', 'rateLimit'], { names: ['rate'], difference: `It takes { limit, per }. ${BURST_NOTE}` }],
+  [['limiter', 'rateLimit'], { names: ['rate'], difference: 'It takes { limit, per }' }],
   [['groupConcurrency'], { names: ['maxPerKey'] }],
   [['max'], { names: ['limit'] }],
   [['duration', 'period'], { names: ['per', 'for'] }],
@@ -155,7 +154,7 @@ const ADVICE_GROUPS: readonly (readonly [foreign: readonly string[], advice: str
   [['handler', 'processor', 'run'], 'pass handlers to a worker: hf.worker({ handlers: [handle(job, handler)] })'],
   [
     ['limiter', 'rateLimit'],
-    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } }). Add burst: 1, or up to twice the limit can start in one period. For a limit per group or groupKey, use ratePerKey with a concurrencyKey',
+    'set a rate limit on the queue, for all workers together: hf.setPolicy(queue, { rate: { limit, per } }). For a limit per group or groupKey, use ratePerKey with a concurrencyKey',
   ],
   [
     ['group', 'groupId', 'groupKey', 'groupConcurrency', 'fairnessKey'],

@@ -5,7 +5,9 @@
 
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
-import type { QueueStats, RateLimit, SeriesBucket, SeriesPoint } from '../../backends/protocol/index.ts'
+import type { QueueStats, QueueUsage, RateLimit, SeriesBucket, SeriesPoint } from '../../backends/protocol/index.ts'
+import { leastTimeToStart } from '../../backends/shared/limits.ts'
+import { spanOf } from '../../backends/shared/start-log.ts'
 import { stepTriesIn } from '../../core/series.ts'
 import { awaitsBackoff } from '../../core/steps/backoff.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
@@ -43,19 +45,30 @@ async function readRateBacklogs(backlogs: readonly QueueStats[], evidence: Evide
   const long = new Map<string, readonly [QueueStats, RateLimit]>()
   for (const stats of backlogs) {
     const rate = (await evidence.policyOf(stats))?.rate
-    // Tokens only shorten a backlog, so those of a short one need not be read.
-    if (rate && rateBacklog(stats, rate, 0).length > 0) long.set(stats.queue, [stats, rate])
+    // The usage need not be read if the backlog is short even with a limit that was just used up.
+    if (rate && rateBacklog(stats, rate, { tokens: 0, nextStartInMs: spanOf(rate) }).length > 0)
+      long.set(stats.queue, [stats, rate])
   }
   const usage = await readQueueUsage(long.keys(), evidence.backend)
   return [...long.values()].flatMap(([stats, rate]) =>
-    rateBacklog(stats, rate, usage.find(({ queue }) => queue === stats.queue)?.tokens ?? 0),
+    rateBacklog(
+      stats,
+      rate,
+      usage.find(({ queue }) => queue === stats.queue),
+    ),
   )
 }
 
-function rateBacklog({ queue, counts }: QueueStats, rate: RateLimit, tokens: number): readonly Finding[] {
-  const backlogMs = ((counts.queued - tokens) * rate.perMs) / rate.limit
+function rateBacklog(
+  { queue, counts }: QueueStats,
+  rate: RateLimit,
+  usage?: Pick<QueueUsage, 'tokens' | 'nextStartInMs'>,
+): readonly Finding[] {
+  const { tokens, nextStartInMs = 0 } = usage ?? {}
+  const backlogMs = nextStartInMs + leastTimeToStart(rate, counts.queued, tokens ?? 0)
   if (backlogMs < LONG_BACKLOG_MS) return []
-  const text = `the backlog will take ${formatDuration(backlogMs)} or more at the rate limit of ${formatNumber(rate.limit)} per ${formatDuration(rate.perMs)}`
+  const next = nextStartInMs > 0 ? `; the next job can start in ${formatDuration(nextStartInMs)}` : ''
+  const text = `the backlog will take ${formatDuration(backlogMs)} or more at the rate limit of ${formatNumber(rate.limit)} per ${formatDuration(rate.perMs)}${next}`
   return [finding('rate_backlog', 'warn', text, queue)]
 }
 

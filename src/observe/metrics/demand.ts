@@ -19,8 +19,11 @@ import { partitionsBefore } from '../../partitions/partition.ts'
 import { isDue } from '../../rules/schedules/evaluate.ts'
 import { readRecord, type Schedule } from '../../rules/schedules/schedule.ts'
 
-/** A worker takes each token at once, so a scrape rarely sees one. A token that is this near keeps the worker. */
-const NEXT_TOKEN_MS = 60_000
+/**
+ * A worker takes each token at once, so a scrape rarely sees one. A token that is this near keeps the worker. A start
+ * under a limit per minute counts slightly longer than that minute.
+ */
+const NEXT_TOKEN_MS = 61_000
 const CONCURRENT_READS = 10
 
 /** What a scrape has read for the gauge of blocked keys. */

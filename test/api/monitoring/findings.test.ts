@@ -170,10 +170,20 @@ it('reports a rate limit with days of backlog, until it is raised', async () => 
   await add(task, 40)
   await done((await connect()).hf.worker({ handlers: [handle(task, () => {})] }))
   await pass(70_000)
-  expect(await findings()).toMatchObject([{ kind: 'rate_backlog', text: expect.stringContaining('7 d') }])
+  const text = 'the backlog will take 7 d or more at the rate limit of 5 per 24 h; the next job can start in 24 h'
+  expect(await findings()).toMatchObject([{ kind: 'rate_backlog', text }])
   await done(hf.setPolicy('default', { rate: { limit: 5, per: '1m' } }))
   await pass(20_000)
   expect(await findings()).toEqual([])
+})
+
+it('reports a few jobs that wait for a daily quota, although a steady refill would start them soon', async () => {
+  const { hf, connect, done, findings, add, pass } = await stage()
+  await done(hf.setPolicy('default', { rate: { limit: 50, per: '1d' } }))
+  await add(task, 52)
+  await done((await connect()).hf.worker({ handlers: [handle(task, () => {})] }))
+  await pass(70_000)
+  expect(await findings()).toMatchObject([{ kind: 'rate_backlog', text: expect.stringContaining('take 24 h') }])
 })
 
 async function stageOutage(options: object) {

@@ -17,7 +17,7 @@ describe.each(seeds(1))('one-slot workers under a rate limit on PostgreSQL, seed
     }
     const { client } = connect('web')
     await pass(6_000)
-    await done(client.setPolicy('default', { rate: { limit: 20, per: '1s' } }))
+    await done(client.setPolicy('default', { rate: { limit: 20, per: '1s', burst: 2 } }))
     await done(client.enqueueMany(Array.from({ length: 250 }, () => ({ job: task, input: null }))))
     await pass(4_000)
     const before = { runs, calls: counts.calls }

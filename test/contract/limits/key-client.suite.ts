@@ -73,7 +73,7 @@ function workerTests({ harness }: SuiteContext): void {
     const { started, handlers } = recorder()
     await hf.runUntilEmpty({ handlers })
     expect(started.splice(0).sort()).toEqual(['serial', 'serial', 'slow'])
-    await harness().advance(HOUR)
+    await harness().advance(1.02 * HOUR)
     await hf.runUntilEmpty({ handlers })
     expect(started.sort()).toEqual(['slow', 'timed', 'timed'])
   })
@@ -319,7 +319,7 @@ function explainTests({ harness }: SuiteContext): void {
     expect(await blockerOf(hf, slow, 'key_limit')).toBeUndefined()
     expect(await blockerOf(hf, slow, 'key_rate')).toMatchObject({
       concurrencyKey: 'slow',
-      text: 'key slow in queue default is rate limited to 2 per 4 h; its next job can start in 2 h',
+      text: 'key slow in queue default is rate limited to 2 per 4 h; its next job can start in 4 h',
     })
     expect(await blockerOf(hf, full, 'key_limit')).toMatchObject({ maxPerKey: 2, keyInFlight: 2 })
   })

@@ -95,6 +95,9 @@ export function keyLimitsSuite(context: SuiteContext): void {
   describe('key settings', () => settingsTests(context))
 }
 
+/** How long a start counts under a limit per hour. */
+const COUNTED_MS = HOUR + 3_000
+
 function limitTests({ harness }: SuiteContext, open: () => Promise<Backend>): void {
   it('gives each key its own rate limit, and none to jobs without a key', async () => {
     const raw = await open()
@@ -204,7 +207,7 @@ function limitTests({ harness }: SuiteContext, open: () => Promise<Backend>): vo
     await fill(raw, { a: 1 })
     for (const job of (await claimUpTo(raw, 1)).jobs) await sendAck(raw, retryIn(job, 0))
     expect(await startAll(raw)).toEqual({})
-    await harness().advance(HOUR)
+    await harness().advance(COUNTED_MS)
     expect(await startAll(raw)).toEqual({ a: 1 })
   })
 
@@ -215,7 +218,7 @@ function limitTests({ harness }: SuiteContext, open: () => Promise<Backend>): vo
     await fill(raw, { a: 5 }, { type: 'image' })
     expect(await startAll(raw, { types: ['mail'] })).toEqual({ a: 2 })
     expect(await startAll(raw, { types: ['image'] })).toEqual({ a: 1 })
-    await harness().advance(HOUR)
+    await harness().advance(COUNTED_MS)
     expect(await startAll(raw, { types: ['mail'] })).toEqual({})
     expect(await startAll(raw, { types: ['image'] })).toEqual({ a: 3 })
   })
@@ -325,7 +328,7 @@ function listTests({ harness }: SuiteContext, open: () => Promise<Backend>): voi
     expect(fresh?.oldestReadyMs).toBeLessThan(60_000)
     expect(full?.oldestReadyMs).toBeGreaterThanOrEqual(HOUR / 4)
     expectAbout(paused?.blockedForMs, 0.75 * HOUR)
-    expectAbout(slow?.blockedForMs, 0.75 * HOUR)
+    expectAbout(slow?.blockedForMs, COUNTED_MS - HOUR / 4)
   })
 
   it('returns named keys in the given order, even if they are idle', async () => {
@@ -369,7 +372,7 @@ function listTests({ harness }: SuiteContext, open: () => Promise<Backend>): voi
     await fill(raw, { a: 2, b: 2 })
     await completeAll(raw, (await claimUpTo(raw, 9)).jobs)
     await changeKeys(raw, { key: 'b', weight: null })
-    await harness().advance(HOUR)
+    await harness().advance(COUNTED_MS)
     expect(await listKeys(raw)).toMatchObject([{ key: 'kept' }])
     await maintain(raw)
     await fill(raw, { a: 3, c: 3, kept: 3 })

@@ -195,13 +195,16 @@ export function policySuite({ harness }: SuiteContext): void {
       const inMs = grant.throttled?.[0]?.inMs ?? 0
       expect(inMs).toBeGreaterThan(0)
       expect(inMs).toBeLessThanOrEqual(10_000)
-      for (let round = 0; round < 3; round += 1) {
+      for (let round = 0; round < 2; round += 1) {
         await harness().advance(10_000)
         granted += (await claimAll(stores)).length
         const elapsedMs = harness().now() - startedAt + 1_000
         expect(granted).toBeLessThanOrEqual(4 + (elapsedMs * 6) / 60_000)
         expect(granted).toBeGreaterThanOrEqual(5 + round)
       }
+      // The bucket has another token, but the minute has had its six starts.
+      await harness().advance(10_000)
+      expect([granted, await claimAll(stores)]).toEqual([6, []])
       expect(await usageOf(raw)).toMatchObject({ tokens: 0 })
       await limit(raw, { rate: null })
       expect((await claim(raw, { limit: 20 })).length).toBe(20 - granted)

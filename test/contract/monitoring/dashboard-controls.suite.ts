@@ -5,6 +5,7 @@ import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { describe, expect, it, vi } from 'vitest'
 import { createMachine, fromPromise } from 'xstate'
 import { editedLimits, toFields, toLimits } from '../../../src/dashboard/ui/limit-fields.ts'
+import { timeToDrain } from '../../../src/dashboard/ui/queue-state.ts'
 import { eventually } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
 import { fc } from '../../support/fast-check.ts'
@@ -58,6 +59,27 @@ export function dashboardControlsSuite({ harness }: SuiteContext): void {
         expect(await stored()).toEqual(before)
       })
       await fc.assert(property, { numRuns: 50 })
+    })
+
+    it('keeps a quota when the form lowers the limit below its burst', () => {
+      const fields = toFields({ rate: { limit: 100, perMs: 60_000, burst: 20 } })
+      const limits = toLimits({ ...fields, rate: { ...fields.rate, limit: '10' } })
+      expect(limits).toMatchObject({ rate: { limit: 10, burst: 10 } })
+    })
+
+    it('tells when the rate limit lets the next job start, and the backlog drain', async () => {
+      const hf = await harness().connect()
+      await hf.setPolicy('mail', { rate: { limit: 2, per: '1h' } })
+      const jobs = await hf.enqueueMany(Array.from({ length: 5 }, () => ({ job: send, input: null })))
+      await hf.runUntilEmpty({ handlers: [handle(send, () => {})] })
+      const [row] = (await apiOf(hf)('queues')).queues
+      const toHours = (ms: number): string => (ms / 3_600_000).toFixed(1)
+      expect([row.nextStartInMs, row.doneInMs].map(toHours)).toEqual(['1.0', '2.0'])
+      expect(timeToDrain({ ...row, workers: 1 })).toMatch(/\(rate limit, next start in (1 h|60 min|59 min)/)
+      const explanation = await hf.explain(jobs[2]?.id ?? '')
+      expect(
+        explanation?.blockers.flatMap((each) => (each.kind === 'rate' ? toHours(each.throttledInMs) : [])),
+      ).toEqual(['1.0'])
     })
 
     it('replays an input that was opened and not edited as it is', async () => {

@@ -79,7 +79,9 @@ export function demandSuite({ harness, capabilities, column }: SuiteContext): vo
     await completeAll(raw, await claim(raw, { limit: 2 }))
     expect(await demand()).toBe(0)
     await harness().advance(HOUR)
-    expect(await demand()).toBe(1)
+    expect(await demand()).toBe(0)
+    await harness().advance(3.1 * HOUR)
+    expect(await demand()).toBe(3)
   })
 
   it.each(['rate', 'ratePerKey'])('keeps one worker between the tokens of a fast %s', async (limit) => {
@@ -100,7 +102,9 @@ export function demandSuite({ harness, capabilities, column }: SuiteContext): vo
     expect(await demand()).toBe(3 + 0 + 4 + 2)
     await completeAll(raw, (await claimUpTo(raw, 20)).jobs)
     await harness().advance(HOUR)
-    expect(await demand()).toBe(1 + 0 + 2)
+    expect(await demand()).toBe(0 + 0 + 2)
+    await harness().advance(2.1 * HOUR)
+    expect(await demand()).toBe(3 + 0 + 2)
   })
 
   it.each([false, true])('sees a job beside the backlog of a paused key (fair: %s)', async (fair) => {

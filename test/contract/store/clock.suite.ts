@@ -125,7 +125,7 @@ export function clockSuite({ harness }: SuiteContext): void {
         expect([await starts(), await starts()]).toEqual([1, 0])
         await maintainAfter(hf, -30_000)
         expect(await starts()).toBe(0)
-        await harness().advance(HOUR + 30_000)
+        await harness().advance(1.02 * HOUR + 30_000)
         expect(await starts()).toBe(1)
       },
     )

@@ -91,6 +91,20 @@ function declareTests(previousDist: () => string, openStore: (typeof CHAOS_STORE
     }
   })
 
+  test('each release reads the pause of a key that has used its rate limit', async () => {
+    await current.hf.setPolicy('paused', { ratePerKey: { limit: 3, per } })
+    await enqueueBacklog('paused')
+    await current.claim('paused', { limit: 20 })
+    await current.hf.pause('paused', { key: 'a', by: 'Ada', reason: 'audit' })
+    await previous.hf.pause('paused', { key: 'b', by: 'Ada', reason: 'audit' })
+    const pause = { by: 'Ada', reason: 'audit', since: expect.any(Number) }
+    for (const { hf } of [previous, current])
+      expect((await hf.keys('paused')).keys.map((key) => key.pause)).toEqual([pause, pause])
+    await previous.hf.resume('paused', { key: 'a' })
+    await current.hf.resume('paused', { key: 'b' })
+    for (const release of [previous, current]) expect(await release.claim('paused')).toEqual([])
+  })
+
   test('each release continues a blocked key in order', async () => {
     await current.hf.setPolicy('ordered', { maxPerKey: 1 })
     await enqueueBacklog('ordered')

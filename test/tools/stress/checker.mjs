@@ -75,6 +75,8 @@ function* rate({ stored, finalRuns, limits: { perSecond, burst } }) {
     refilledAt = Math.max(refilledAt, at * perSecond) + 1_000
     if (refilledAt - at * perSecond > burst * 1_000) yield `a job started at ${at} without a token`
   }
+  for (const [index, at] of starts.entries())
+    if (starts[index + perSecond] - at < 1_000) yield `more than ${perSecond} jobs started in the second after ${at}`
 }
 
 function* quota({ takes, limits }) {

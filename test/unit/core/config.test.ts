@@ -297,7 +297,7 @@ describe('numbers and options', () => {
     ['group', 'handlers', /concurrencyKey.*fair, maxPerKey, ratePerKey/],
     ['groupKey', 'limit', /concurrencyKey.*ratePerKey/],
     ['limiter', 'handlers', /rate: \{ limit, per \}.*groupKey, use ratePerKey/],
-    ['rateLimit', 'rate', /did you mean rate\?.*burst/],
+    ['rateLimit', 'rate', /did you mean rate\?.*\{ limit, per \}/],
     ['removeOnComplete', 'queue', /pass \{ count \}/],
   ])('the hint for %s states how Holdfast differs', (name, known, difference) => {
     expect(() => refuseUnknown({ [name]: 1 }, new Set([known]), 'options')).toThrow(difference)

@@ -402,7 +402,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     key_change: ['a', 2, '5 1000 5', 3, 1, '[null,null]', 1000, '', 'b', '', '', '', 0, '[null,null]', '', ''],
     key_list: [10, '', 10_000],
     key_maintain: [],
-    key_refund: ['t1', 'none'],
+    key_refund: ['0', 't1', 'none'],
     move_list: ['f1', 'none'],
     move_mark: ['', 'mark', 1],
     move_slot: [1, 'mark'],

@@ -149,8 +149,8 @@ export class Queue {
   }
 
   /** Replaces all limits. */
-  setLimits(limits: QueueLimits): void {
-    if (this.limiter !== null) this.limiter.change(limits)
+  setLimits(limits: QueueLimits, now: number): void {
+    if (this.limiter !== null) this.limiter.change(limits, now)
     else if (isLimited(limits)) this.limiter = new Limiter(limits)
     this.dropIdleLimiter()
   }

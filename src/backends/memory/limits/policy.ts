@@ -11,7 +11,7 @@ import { Limiter } from './limiter.ts'
 export function changePolicy(queue: Queue, change: PolicyChange, now: number): void {
   queue.pause = pauseAfter(activePause(queue.pause, now), change, now)
   if (change.expectedWaitMs !== undefined) queue.expectedWaitMs = change.expectedWaitMs
-  queue.setLimits(applyLimitChange(queue.limiter?.limits ?? NO_LIMITS, change))
+  queue.setLimits(applyLimitChange(queue.limiter?.limits ?? NO_LIMITS, change), now)
 }
 
 /** Returns an empty array if the queue has no policy. */

@@ -63,7 +63,12 @@ export async function releaseJobs(session: RedisSession, queue: string, jobs: re
 }
 
 /** Refunds the rate limit tokens that a claim took for jobs that its worker has no handler for. */
-export async function refundTokens(session: RedisSession, queue: string, jobs: readonly ClaimedJob[]): Promise<void> {
+export async function refundTokens(
+  session: RedisSession,
+  queue: string,
+  jobs: readonly ClaimedJob[],
+  claimedAt: number,
+): Promise<void> {
   const idsInQueue = jobs.map(({ id }) => id.slice(queue.length + 1))
-  await session.run('key_refund', queue, idsInQueue)
+  await session.run('key_refund', queue, [claimedAt, ...idsInQueue])
 }

@@ -20,6 +20,7 @@ import {
   FULL_BUCKET,
   isLimited,
   limitsClaims,
+  withoutExpiredStarts,
 } from '../../shared/limits.ts'
 import { atomically, byQueue, change, defer, type Plan, read, together } from '../plan.ts'
 import { skipLocked } from '../skip-locked.ts'
@@ -143,7 +144,8 @@ function* saveClaimRow(row: QueueRow | undefined, before: QueueLimits, after: Qu
   const hasClaimState = yield* hasLimitedClaimState(row)
   const needsLimitedClaim = limitsClaims(after) || after.fair === true || hasClaimState
   if (after.paused || needsLimitedClaim) {
-    const bucket = row === undefined ? FULL_BUCKET : bucketUnder(before.rate, after.rate, storedBucket(row))
+    const used = row === undefined ? FULL_BUCKET : withoutExpiredStarts(before.rate, storedBucket(row), row.now)
+    const bucket = bucketUnder(before.rate, after.rate, used)
     yield* defer(change('queue_set', [{ ...queueRow(after, bucket), limited: Number(needsLimitedClaim) }]))
   } else if (row !== undefined) yield* defer(change('queue_drop', [{ queue }]))
 }

@@ -10,6 +10,7 @@ import { mayRun } from '../../../core/worker-handlers.ts'
 import type { ListedWorker } from '../../../worker/worker-list.ts'
 import { blockersOf } from '../../explain/blockers.ts'
 import { formatDuration } from '../../explain/wording.ts'
+import { readQueueUsage } from '../queue-usage.ts'
 import { LONG_WAIT_MS, workersServing } from '../rules.ts'
 import { finishedCount, sumBuckets, withMostSlotTime } from '../series-totals.ts'
 import { type Evidence, OUTLIER_FACTOR, type StuckJob, stuck } from './evidence.ts'
@@ -135,12 +136,17 @@ async function drainingType(job: StoredJob, evidence: Evidence): Promise<string 
   return withMostSlotTime(ahead)?.type
 }
 
-/** A rate limit explains the wait only if the queue uses it. Half is enough, because the statistics lag. */
+/**
+ * A rate limit explains the wait only if the queue uses it. Half of its pace is enough, because the statistics lag. A
+ * limit that an earlier burst has used up allows no such pace.
+ */
 async function isAtRateLimit(job: StoredJob, evidence: Evidence): Promise<boolean> {
   const rate = (await evidence.policyOf(job))?.rate
   if (rate == null) return false
   const sum = sumBuckets([{ at: 0, points: await evidence.typesIn(job.queue, STUCK_MS) }])
-  return finishedCount(sum) + outcomeIn(sum, 'failed') >= Math.floor((rate.limit * STUCK_MS) / rate.perMs / 2)
+  if (finishedCount(sum) + outcomeIn(sum, 'failed') >= Math.floor((rate.limit * STUCK_MS) / rate.perMs / 2)) return true
+  const [usage] = await readQueueUsage([job.queue], evidence.backend)
+  return usage?.tokens === 0
 }
 
 /** The pause or the limit of a key explains a wait. Jobs with keys are reported for a bounded number of queues. */

@@ -38,6 +38,7 @@ const TYPES: Readonly<Record<string, Column['type']>> = {
 }
 const META_FIELDS = [
   'sequence',
+  'start_log',
   'removed',
   'paused',
   'orphans',
@@ -228,7 +229,9 @@ class QueueCount {
 
   private checkMeta(): void {
     const meta = this.hash('meta')
-    for (const field of meta.keys()) if (!META_FIELDS.includes(field)) this.report(`meta has a field ${field}`)
+    const keyLogs = [...this.hash('key_state').keys()].map((key) => `start_log:${key}`)
+    for (const field of meta.keys())
+      if (!META_FIELDS.includes(field) && !keyLogs.includes(field)) this.report(`meta has a field ${field}`)
     const gated = meta.has('gate') || meta.has('topic') ? GATED : 0
     // If the feed records all state changes, the counter has a further offset of twice `GATED`.
     const sequence = Number(meta.get('sequence') ?? 0)

@@ -348,7 +348,7 @@ describe.each(VERSIONS)('importing from BullMQ %i', (version) => {
     expect(summarize(warnings)).toEqual(['concurrencyKey null 1', 'queueLimits null 1'])
     const words = /\(holdfast (.*)\)/.exec(warnings[0]?.message ?? '')?.[1]?.split(' ') ?? []
     expect(await runInProcess([...words, '--url', url])).toMatchObject({ code: 0 })
-    expect(await hf.policy('work')).toMatchObject({ maxInFlight: 3, rate: { limit: 10, perMs: 1_000, burst: 1 } })
+    expect(await hf.policy('work')).toMatchObject({ maxInFlight: 3, rate: { limit: 10, perMs: 1_000, burst: 10 } })
   })
 
   it('imports jobs whose other fields are much larger than their data, with a small heap', async () => {

@@ -32,7 +32,7 @@ test('maintenance removes all state of idle keys', () => {
   maintain()
   expect([limiter()?.index.keyCount, limiter()?.keys.size]).toEqual([100, 101])
   handlers['job.cancel']({ ids: jobs.map(({ id }) => id), force: false, retentionMs: 0 })
-  clock.ms += HOUR
+  clock.ms += 1.02 * HOUR
   maintain()
   expect([limiter()?.index.keyCount, limiter()?.keys.size]).toEqual([0, 0])
   handlers['queue.policy']({ changes: [{ queue: QUEUE, fair: false, ratePerKey: null }] })

@@ -110,6 +110,10 @@ function randomSteps(model: Model, below: (count: number) => number): readonly (
   const all = new Map<string, JobDefinition>()
   const anyKey = (): string => `k${below(5)}`
   const limit = (): number | null => below(4) || null
+  const expireStarts = (): void => {
+    clock.advance(1.02 * HOUR)
+    model.started.clear()
+  }
   const add = async () => {
     const make = () => jobOf(below(6) === 0 ? 'none' : anyKey(), { priority: below(4) === 0 ? below(3) - 1 : 0 })
     const jobs = Array.from({ length: 1 + below(12) }, make)
@@ -148,14 +152,14 @@ function randomSteps(model: Model, below: (count: number) => number): readonly (
     },
     () => {
       const burst = below(2) === 0 ? model.burst : limit()
-      if (burst !== model.burst) model.started.clear()
+      // Starts that precede a time without a rate limit may or may not count.
+      if (model.burst === null && burst !== null) expireStarts()
       Object.assign(model, { burst, maxPerKey: limit(), isFair: below(2) === 0 })
       const ratePerKey = burst === null ? null : { limit: burst, perMs: HOUR, burst }
       return setPolicy({ fair: model.isFair, maxPerKey: model.maxPerKey, ratePerKey })
     },
     async () => {
-      clock.advance(HOUR)
-      model.started.clear()
+      expireStarts()
       if (below(2) === 0) await maintain()
     },
     async () => {
@@ -232,7 +236,7 @@ test('a claim that is limited by bytes uses only the turns and tokens of the job
   for (const key of ['a', 'b', 'c']) await enqueue(key, 6, { payload: JSON.stringify('x'.repeat(200_000)) })
   const { jobs, throttled } = await take(20)
   expect(jobs.map(keyOf).join('')).toBe('abc'.repeat(5))
-  expect(throttled).toEqual([{ queue: 'mail', reason: 'KEY_LIMIT_EXCEEDED', inMs: HOUR / 5 }])
+  expect(throttled).toEqual([{ queue: 'mail', reason: 'KEY_LIMIT_EXCEEDED', inMs: HOUR + 3_000 }])
 })
 
 test('a shorter pause does not replace a longer one', async () => {
@@ -249,7 +253,7 @@ test('maintenance removes idle key state, and restores the format that earlier r
   await finish((await take(1)).jobs)
   await maintain()
   expect((await redis.hkeys(keyNamed('key_state'))).sort()).toEqual(['a', 'b'])
-  clock.advance(1_000)
+  clock.advance(1_020)
   await maintain()
   expect(await redis.keys(keyNamed('*'))).toEqual([keyNamed('meta')])
   await setPolicy({ ratePerKey: null })
