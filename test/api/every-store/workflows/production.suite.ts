@@ -66,10 +66,10 @@ export function productionSuite({ harness }: SuiteContext): void {
       for (const job of [plain, flow]) expect(await outcomeOf({ name: 'leavesFailedStep' }, job)).toBe('BAD_STEP')
     })
 
-    it('suspends a take only if it directly follows a step, a take or a Promise.all of them', async () => {
+    it('suspends a take only if it directly follows steps and takes', async () => {
       const { hf, mails } = await start(place)
       await hf.pauseLimit(quota, { for: '1d' })
-      const befores = ['step', 'steps', 'take', 'takes']
+      const befores = ['caught', 'chained', 'race', 'step', 'steps', 'take', 'takes']
       for (const hasPermit of [false, true])
         for (const after of befores) {
           const job = await hf.enqueue(plain, { name: 'takes', after, hasPermit })
@@ -77,6 +77,13 @@ export function productionSuite({ harness }: SuiteContext): void {
         }
       // A take that cannot suspend throws a Snooze instead of such a long wait, so its `finally` block runs.
       expect((await mails()).sort()).toEqual(befores.map((after) => `released after ${after}`))
+    })
+
+    it('does not suspend a take after a callback of a step that awaits something else', async () => {
+      const { hf, mails } = await start(place)
+      await hf.pauseLimit(quota, { for: '1d' })
+      for (const inRace of [false, true]) await hf.enqueue(plain, { name: 'takesAfterCallback', inRace })
+      await expectEventually(mails).toEqual(Array(2).fill('released after callback'))
     })
 
     it('publishes, sends and asks once, however often the code runs', async () => {

@@ -57,6 +57,13 @@ const BEFORE_TAKE = {
   step: (ctx) => ctx.step('a', () => 1),
   take: (ctx) => ctx.take(spare),
   steps: (ctx) => Promise.all([ctx.step('a', () => 1), ctx.step('b', () => 2)]),
+  caught: (ctx) => ctx.step('a', fail).catch(() => null),
+  chained: (ctx) =>
+    ctx
+      .step('a', () => 1)
+      .then(() => ctx.step('b', () => 2))
+      .finally(() => null),
+  race: (ctx) => ctx.race([() => ctx.step('a', () => 1), () => ctx.sleep('b', '1h')]),
   takes: (ctx) => Promise.all([ctx.take(spare), ctx.take(spare, { key: 'other' })]),
 }
 
@@ -70,13 +77,26 @@ const HANDLERS = {
   },
 
   async takes(ctx, { after, hasPermit }) {
-    await BEFORE_TAKE[after](ctx)
+    const before = BEFORE_TAKE[after](ctx)
+    await before
+    // A step that has finished in parallel is awaited in the same way.
+    if (after === 'step') await before
     // A semaphore with a free permit needs neither I/O nor a timer.
     if (hasPermit) await Promise.resolve()
     try {
       await ctx.take(quota)
     } finally {
       await mail(ctx, hasPermit ? `released after ${after}` : 'not suspended')
+    }
+  },
+
+  async takesAfterCallback(ctx, { inRace }) {
+    const acquire = async () => await Promise.resolve()
+    await (inRace ? ctx.race([() => ctx.step('a', () => 1).then(acquire)]) : ctx.step('a', fail).catch(acquire))
+    try {
+      await ctx.take(quota)
+    } finally {
+      await mail(ctx, 'released after callback')
     }
   },
 
