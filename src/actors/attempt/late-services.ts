@@ -1,6 +1,6 @@
 /**
  * Serves the calls that a thread or process makes after its attempt. The worker does not retain finished attempts, so
- * these calls work like those of the client, and have no receipts.
+ * these calls work like those of the client, unless an earlier run has made them already.
  */
 import type { ThreadEnqueue } from '../../../workers/handler-protocol.ts'
 import { logDropped } from '../../core/steps/late-calls.ts'
@@ -17,14 +17,20 @@ export function lateServices({ enqueue, publish, logger, spans, inContext, worke
   const inCallerSpan = <T>(trace: TraceCarrier | undefined, call: () => T): T =>
     inContext(() => (spans.on === null || trace === undefined ? call() : spans.on.continueFrom(trace, call)))
   return {
-    enqueue(type, sentInput, request) {
-      const { job, input, options } = restoreEnqueue(type, sentInput, request as ThreadEnqueue)
-      return inCallerSpan((request as ThreadEnqueue).trace, () => enqueue(job, input, options))
-    },
-    publish({ stream, event: type, value, options, trace }) {
-      const publishOptions = (fromCloneable(options) as PublishOptions | null) ?? undefined
-      return inCallerSpan(trace, () => publish(stream, { type, value: fromCloneable(value) }, publishOptions))
-    },
+    writes: (earlier) => ({
+      async enqueue(type, input, sent) {
+        const { step, trace } = sent as ThreadEnqueue
+        const request = restoreEnqueue(type, input, sent as ThreadEnqueue)
+        const result = step === undefined ? earlier?.enqueued(request) : undefined
+        return result ?? inCallerSpan(trace, () => enqueue(request.job, input, request.options))
+      },
+      async publish({ stream, event: type, step, trace, ...sent }) {
+        const value = fromCloneable(sent.value)
+        const options = (fromCloneable(sent.options) as PublishOptions | null) ?? undefined
+        const result = step === undefined ? earlier?.published({ stream, type, value, options }) : undefined
+        return result ?? inCallerSpan(trace, () => publish(stream, { type, value }, options))
+      },
+    }),
     reportDropped({ jobId, type, attempt }, call) {
       logDropped(logger.child({ job_id: jobId, type, attempt, worker_id: workerId }), call)
     },

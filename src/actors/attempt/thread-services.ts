@@ -23,6 +23,7 @@ import { inJobContext, isWorkflow } from './attempt.ts'
 import type { AttemptOwner } from './attempt-owner.ts'
 import { type Deferred, type Enqueued, newDeferred } from './attempt-updates.ts'
 import { InlineTransport } from './inline-transport.ts'
+import { UnrepeatedCalls } from './steps/step-enqueue.ts'
 import { restoreEnqueue, ThreadSteps } from './steps/thread-steps.ts'
 
 export class AttemptServices implements ThreadServices {
@@ -91,6 +92,10 @@ export class AttemptServices implements ThreadServices {
     const publishOptions = (fromCloneable(options) as PublishOptions | null) ?? undefined
     const publish = () => this.#inline.publish(stream, event, fromCloneable(value), publishOptions)
     return this.#inCallerSpan(trace, step === undefined ? publish : () => this.steps.inCall(step, publish))
+  }
+
+  unrepeatedCalls(): UnrepeatedCalls | null {
+    return UnrepeatedCalls.of(this.#owner)
   }
 
   async parents(): Promise<unknown> {

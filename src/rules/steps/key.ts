@@ -72,6 +72,12 @@ export class EnqueueKeys {
     }
   }
 
+  /** True if `key` is that of a call which has not been made yet. A debounce marker is no such key. */
+  isAhead(key: string): boolean {
+    const [digest = '', occurrence] = key.split(':')
+    return Number(occurrence) > (this.#occurrences.get(digest) ?? 0)
+  }
+
   #count(digest: string): string {
     const occurrence = (this.#occurrences.get(digest) ?? 0) + 1
     this.#occurrences.set(digest, occurrence)

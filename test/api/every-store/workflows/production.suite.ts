@@ -86,6 +86,19 @@ export function productionSuite({ harness }: SuiteContext): void {
       await expectEventually(mails).toEqual(Array(2).fill('released after callback'))
     })
 
+    it('does not repeat the enqueue and publish of an earlier run in a late callback', async () => {
+      const { hf, outcomeOf, mails, dropped } = await start(place)
+      const job = await hf.enqueue(flow, { name: 'repeatsLate' })
+      await expectEventually(() => hf.get(job.id)).toMatchObject({ state: 'scheduled' })
+      await job.signal('go')
+      await job.result()
+      await outcomeOf({ name: 'runsCallbacks' })
+      // The second run has made three calls of each kind, and the first run two of them.
+      expect(await mails()).toHaveLength(3)
+      expect(await hf.stream('orders').read()).toHaveLength(3)
+      expect(dropped()).toEqual([])
+    })
+
     it('publishes, sends and asks once, however often the code runs', async () => {
       const { hf } = await start(place)
       const job = await hf.enqueue(flow, { name: 'announces' })

@@ -118,6 +118,19 @@ const HANDLERS = {
     return { places, deduplicated, count }
   },
 
+  /** The callbacks of the first run finish in time, and those of the second run are late. */
+  async repeatsLate(ctx) {
+    let isFirstRun = false
+    const write = () => Promise.all([mail(ctx, 'once'), ctx.publish('orders', 'once', null)])
+    await ctx.step('a', () => {
+      isFirstRun = true
+    })
+    await write()
+    if (isFirstRun) await write()
+    else for (let count = 0; count < 2; count += 1) void later(write)
+    await ctx.waitFor('go', { timeout: '1d' })
+  },
+
   returns: (ctx) => void writeLater(ctx),
   returnsFromStep: (ctx) => ctx.step('a', () => void writeLater(ctx)),
   async outrunsSleep(ctx) {
