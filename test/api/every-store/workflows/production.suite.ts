@@ -79,11 +79,12 @@ export function productionSuite({ harness }: SuiteContext): void {
       expect((await mails()).sort()).toEqual(befores.map((after) => `released after ${after}`))
     })
 
-    it('does not suspend a take after a callback of a step that awaits something else', async () => {
+    it('does not suspend a take if a permit was awaited in the callback of a step, or beside a step', async () => {
       const { hf, mails } = await start(place)
       await hf.pauseLimit(quota, { for: '1d' })
-      for (const inRace of [false, true]) await hf.enqueue(plain, { name: 'takesAfterCallback', inRace })
-      await expectEventually(mails).toEqual(Array(2).fill('released after callback'))
+      const places = ['beside', 'catch', 'race']
+      for (const each of places) await hf.enqueue(plain, { name: 'takesWithPermit', place: each })
+      await expectEventually(async () => (await mails()).sort()).toEqual(places)
     })
 
     it('does not repeat the enqueue and publish of an earlier run in a late callback', async () => {

@@ -90,13 +90,19 @@ const HANDLERS = {
     }
   },
 
-  async takesAfterCallback(ctx, { inRace }) {
+  async takesWithPermit(ctx, { place }) {
     const acquire = async () => await Promise.resolve()
-    await (inRace ? ctx.race([() => ctx.step('a', () => 1).then(acquire)]) : ctx.step('a', fail).catch(acquire))
+    if (place === 'race') await ctx.race([() => ctx.step('a', () => 1).then(acquire)])
+    if (place === 'catch') await ctx.step('a', fail).catch(acquire)
+    if (place === 'beside') {
+      const loading = ctx.step('a', () => 1)
+      await acquire()
+      await loading
+    }
     try {
       await ctx.take(quota)
     } finally {
-      await mail(ctx, 'released after callback')
+      await mail(ctx, place)
     }
   },
 
