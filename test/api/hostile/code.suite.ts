@@ -1,7 +1,7 @@
 /** Tests application code that throws: listeners, schemas, loggers, inspectors and handlers. */
 import { type AppContext, defineJob, type Handler, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import { codeOf, eventsOf, gate, rejection, within } from '../../support/event.ts'
+import { codeOf, eventsOf, eventually, gate, rejection, within } from '../../support/event.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 const task = defineJob<unknown>('task', { retry: retry.none() })
@@ -82,7 +82,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       })
     }
 
-    it('ignores unawaited context calls that are made after the handler has returned', async () => {
+    it('survives unawaited context calls after the handler has returned, and stores the valid enqueue', async () => {
       const hf = await harness().connect()
       const late = gate()
       const used = gate()
@@ -90,7 +90,7 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
         void ctx.progress(() => 'cannot be kept')
         void late.passed.then(() => {
           void ctx.progress(1)
-          void ctx.enqueue('task', 1)
+          void ctx.enqueue('follow-up', 1)
           void ctx.enqueue('', 1)
           used.open()
         })
@@ -100,9 +100,10 @@ export function hostileCodeSuite({ harness }: SuiteContext): void {
       expect(await (await hf.enqueue(task, 1)).result()).toBe('done')
       late.open()
       await used.passed
+      await eventually(async () => (await hf.list({ type: 'follow-up' })).jobs.length === 1, 'the late enqueue')
       // Wait one tick so that the test runner would see any unhandled rejection.
       await new Promise(setImmediate)
-      expect((await hf.stats()).total).toBe(1)
+      expect((await hf.stats()).total).toBe(2)
     })
 
     it('keeps working when the logger throws, and rejects an invalid logger', async () => {
