@@ -42,6 +42,8 @@ export interface DemandInput {
   readonly hasLiveWorker: boolean
 }
 
+type RateUsage = Reply<'queue.demand'>['rates'][number]
+
 const readyCount = (stats: QueueStats): number => stats.counts.queued + dueCount(stats)
 
 export async function readQueueDemand(
@@ -76,8 +78,8 @@ export async function readQueueDemand(
     const limits = policyOf.get(queue) ?? NO_LIMITS
     const running = demand.get(queue) ?? 0
     const runnable = (await countRunnable(statsOf.get(queue), limits)) + (ticks.get(queue) ?? 0)
-    const tokens = rates.find((each) => each.queue === queue)?.tokens
-    demand.set(queue, running + Math.min(runnable, queueAllowance(limits, running, tokens)))
+    const rate = rates.find((each) => each.queue === queue)
+    demand.set(queue, running + Math.min(runnable, queueAllowance(limits, running, rate)))
   })
 
   // Any worker fires all schedules and finishes all handoffs, so work of an unknown queue needs only one.
@@ -91,8 +93,9 @@ async function forEach<T>(items: readonly T[], read: (item: T) => Promise<void>)
   for (const batch of batchesOf(items, CONCURRENT_READS)) await Promise.all(batch.map(read))
 }
 
-function queueAllowance({ maxInFlight, rate }: QueueLimits, running: number, tokens = Infinity): number {
-  const keepsWorker = running === 0 && rate !== null && rate.perMs / rate.limit <= NEXT_TOKEN_MS
+function queueAllowance({ maxInFlight }: QueueLimits, running: number, rate?: RateUsage): number {
+  const tokens = rate?.tokens ?? Infinity
+  const keepsWorker = running === 0 && (rate?.nextStartInMs ?? 0) <= NEXT_TOKEN_MS
   return Math.min(Math.max(0, (maxInFlight ?? Infinity) - running), Math.max(tokens, keepsWorker ? 1 : 0))
 }
 

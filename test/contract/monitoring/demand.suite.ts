@@ -91,6 +91,15 @@ export function demandSuite({ harness, capabilities, column }: SuiteContext): vo
     expect(await demand()).toBe(1)
   })
 
+  it.each(['rate', 'ratePerKey'])('needs no worker while the quota of a %s is used up', async (limit) => {
+    await hf.setPolicy('default', { [limit]: { limit: 10, per: '10m' } })
+    await fill(12, { concurrencyKey: 'a' })
+    await completeAll(raw, (await claimUpTo(raw, 12)).jobs)
+    expect(await demand()).toBe(0)
+    await harness().advance(0.16 * HOUR)
+    expect(await demand()).toBe(1)
+  })
+
   it.each([false, true])('respects the pauses and limits of keys (fair: %s)', async (fair) => {
     await hf.setPolicy('default', { fair })
     await hf.setKeyPolicy('default', 'slow', { rate: { limit: 3, per: '3h' } })

@@ -53,9 +53,6 @@ export function usageOf(
 }
 
 export const demandLimitsOf = (queues: readonly Queue[], now: number): Omit<Reply<'queue.demand'>, 'handoffs'> => ({
-  rates: queues.flatMap(({ name, limiter }) => {
-    const tokens = limiter?.usage(name, [], now).tokens ?? null
-    return tokens === null ? [] : { queue: name, tokens }
-  }),
+  rates: queues.flatMap(({ name, limiter }) => (limiter?.limits.rate ? limiter.usage(name, [], now) : [])),
   keyedQueues: queues.filter(({ limiter }) => limiter?.keys.isEmpty === false).map(({ name }) => name),
 })

@@ -11,13 +11,12 @@ export async function readDemand(
   { queues, rateLimited }: Request<'queue.demand'>,
 ): Promise<Reply<'queue.demand'>> {
   await registry.list()
-  const [usage, keyedQueues, notifying, relaying] = await Promise.all([
+  const [rates, keyedQueues, notifying, relaying] = await Promise.all([
     Promise.all(rateLimited.map((queue) => readUsage(session, queue))),
     withMembers(session, queues, Key.key_settings),
     withMembers(session, registry.dependencyQueues, Key.pending_notifications),
     withMembers(session, registry.effectQueues, Key.outbox),
   ])
-  const rates = usage.flatMap(({ queue, tokens }) => (tokens === null ? [] : { queue, tokens }))
   return { rates, keyedQueues, handoffs: [...notifying, ...relaying] }
 }
 

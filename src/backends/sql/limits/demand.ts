@@ -1,7 +1,7 @@
 /** Answers `queue.demand`. */
 import type { JobId } from '../../../core/job.ts'
 import type { Reply, Request } from '../../protocol/index.ts'
-import { tokensAt } from '../../shared/limits.ts'
+import { nextStartField, nextTokenInMs, tokensAt } from '../../shared/limits.ts'
 import { queueOf } from '../../shared/retention.ts'
 import { AFTER_LABELS } from '../jobs/deferred-types.ts'
 import { type Plan, read, together } from '../plan.ts'
@@ -14,7 +14,9 @@ export function* readDemand({ queues }: Request<'queue.demand'>): Plan<Reply<'qu
   const rows = (yield* read<QueueRow>('queue_list', [{}])).filter(({ queue }) => requested.has(queue))
   const rates = rows.flatMap((row) => {
     const { rate } = storedLimits(row, undefined)
-    return rate === null ? [] : { queue: row.queue, tokens: tokensAt(rate, storedBucket(row), row.now) }
+    if (rate === null) return []
+    const [{ queue, now }, bucket] = [row, storedBucket(row)]
+    return { queue, tokens: tokensAt(rate, bucket, now), ...nextStartField(nextTokenInMs(rate, bucket, now)) }
   })
   const byKey = rows.filter(({ by_key }) => by_key === 1).map(({ queue }) => queue)
   const configured = yield* together(
