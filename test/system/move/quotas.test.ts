@@ -23,6 +23,8 @@ interface Run extends Rate {
   readonly from: number
   readonly to: number
   readonly countsFrom: number
+  /** When the period last became shorter. Starts that the longer one had merged count from the last of them. */
+  readonly shortenedAt: number
   readonly isPaused: boolean
 }
 
@@ -49,7 +51,9 @@ function expectQuota(queue: string, starts: readonly number[], runs: readonly Ru
     for (const at of starts.filter((each) => each >= run.from && each <= run.to))
       expect(count(Math.max(at - run.per, run.countsFrom), at), story).toBeLessThanOrEqual(run.limit)
     // A limit that starts nothing would pass the check above.
-    if (!run.isPaused) expect(count(run.from - 1.03 * run.per, run.to), story).toBeGreaterThanOrEqual(run.burst)
+    const periodStart = run.from - 1.03 * run.per
+    const blocksFrom = run.shortenedAt > periodStart ? 0 : periodStart
+    if (!run.isPaused) expect(count(blocksFrom, run.to), story).toBeGreaterThanOrEqual(run.burst)
   }
 }
 
@@ -65,6 +69,7 @@ test.each(seeds(10))('no period has more starts than its limit, seed %i', async 
     job: defineJob(queue, { queue, concurrencyKey: () => key }),
     rate: null as Rate | null,
     countsFrom: 0,
+    shortenedAt: 0,
     isPaused: false,
     runs: [] as Run[],
     ids: [] as string[],
@@ -77,6 +82,7 @@ test.each(seeds(10))('no period has more starts than its limit, seed %i', async 
       const rate = { limit, per: random.pick([400, HOUR, 24 * HOUR]), burst: random.pick([limit, limit, 1]) }
       await each.set(hf, each.queue, rate)
       if (each.rate !== null) each.countsFrom = Math.max(each.countsFrom, Date.now() - each.rate.per)
+      if (each.rate !== null && rate.per < each.rate.per) each.shortenedAt = Date.now()
       each.rate = rate
     }
     each.isPaused = random.chance(0.25)
@@ -89,8 +95,8 @@ test.each(seeds(10))('no period has more starts than its limit, seed %i', async 
     for (const each of queues) await changeAtRandom(hf, each)
     const from = Date.now()
     await Promise.all([1, 3].map((concurrency) => hf.runUntilEmpty({ handlers, concurrency })))
-    for (const { rate, runs, countsFrom, isPaused } of queues)
-      if (rate !== null) runs.push({ ...rate, from, to: Date.now(), countsFrom, isPaused })
+    for (const { rate, runs, countsFrom, shortenedAt, isPaused } of queues)
+      if (rate !== null) runs.push({ ...rate, from, to: Date.now(), countsFrom, shortenedAt, isPaused })
   }
 
   let url = urls[0] as string
