@@ -146,7 +146,10 @@ export interface QueueRow {
   readonly perSecond: number | null
   /** Like `perSecond`, without dead-lettered and cancelled jobs. The screens call this figure throughput. */
   readonly completedPerSecond: number
-  /** The estimated time to drain the ready jobs. Null if the queue is not shrinking or the rate is unknown. */
+  /**
+   * The estimated time to drain the ready jobs. With `nextStartInMs`, it is the least time that the rate limit allows.
+   * Otherwise it is null if the queue is not shrinking or its pace is unknown.
+   */
   readonly doneInMs: number | null
   /** The time until the next job may start. Absent unless the queue's rate limit holds back its ready jobs. */
   readonly nextStartInMs?: number
