@@ -25,6 +25,7 @@ export const BUGS = {
   concurrency: ['lua/limits/queue_limits.lua', 'in_flight = tonumber(in_flight)', 'in_flight = nil'],
   'concurrency-key': ['lua/limits/keys/key_policy.lua', 'tonumber(per_key_text)', 'tonumber(per_key_text) and 99'],
   rate: ['lua/limits/queue_limits.lua', 'count * limits.rate.period_ms', 'limits.rate.period_ms'],
+  'rate-period': ['lua/limits/start_log.lua', 'rate.limit - log.total', 'math.huge'],
   quota: ['lua/limits/named/window_logs.lua', '{ limit = window.limit,', '{ limit = 2 * window.limit,'],
   'progress-full': [
     'actors/dispatch/queue-order.js',

@@ -20,8 +20,8 @@ export const numberOf = (kind, round, index) =>
 /** A burst has four keys, which later bursts use again. */
 export const keyOf = (number) => `key-${(Math.floor(number / ROUND) % 4) * 4 + (Math.floor(number / 5) % 4)}`
 
-/** The rates grow with the case, so that they do not decide its duration. */
-export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 5, perSecond: Math.max(20, jobs / 5_000) })
+/** The rates grow with the case, so that they do not decide its duration. One burst exceeds the least of them. */
+export const limitsOf = (jobs) => ({ maxInFlight: 6, maxPerKey: 2, burst: 5, perSecond: Math.max(18, jobs / 5_000) })
 
 /** Redis archives only beyond 32 MB of values, and no empty job. A case that awaits the archive has 50 MB of results. */
 export const resultOf = (number, jobs) => String(number).padEnd(50_000_000 / jobs, '.')
