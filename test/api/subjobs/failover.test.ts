@@ -152,6 +152,32 @@ it('fails a call that has lost its sub-jobs, and that reaches the new server onl
   expect(await caller).toMatchObject({ state: 'dlq', lastFailure: { code: 'INVOKE_FAILED' } })
 })
 
+it('waits for a sub-job whose completion only the old server has reported', async () => {
+  let serverChanges = 0
+  const { world, process, client } = virtualClient((store) => ({
+    async call(type, request) {
+      const reply = await store.call(type, request)
+      const { ids = [] }: { readonly ids?: readonly string[] } = Object(request)
+      if (type !== 'job.states' || serverChanges > 0 || !ids.some((id) => id.startsWith('parts/'))) return reply
+      serverChanges = 1
+      const states = ids.map((id, index) => (id.startsWith('parts/') ? 'completed' : Object(reply).states[index]))
+      return { ...reply, states }
+    },
+    serverChanges: () => serverChanges,
+  }))
+  const slowPart = handle(part, async (number) => {
+    await new Promise((resolve) => process.set(resolve, number * 5_000))
+    return 10 * number
+  })
+  const enqueued = client.enqueue(whole, null)
+  await settledAt(world, Promise.all([enqueued, client.worker({ handlers: handlers.with(1, slowPart) })]))
+  await world.run(world.time + 120_000)
+  const caller = client.get((await enqueued).id)
+  await settledAt(world, caller)
+  expect(serverChanges).toBe(1)
+  expect(await caller).toMatchObject({ state: 'completed', output: [10, 20] })
+})
+
 it('repeats a check that has failed', async () => {
   const { failOver, faults } = await callerOnLosingStore(isSignal)
   faults.failingLists = faults.lists + 1

@@ -827,10 +827,10 @@ export const MUTANTS = [
     test: 'sub-jobs starts at most `concurrency` sub-jobs, in order, when two clients run them',
   },
   {
-    guard: 'failover-clears-sub-job-scans',
-    change: 'drop',
-    file: 'test/system/faults/redis/fault-failover.test.ts',
-    test: 'waits again for the sub-jobs whose completions a failover has lost',
+    guard: 'failover-confirms-sub-jobs',
+    change: 'true',
+    file: 'test/api/subjobs/failover.test.ts',
+    test: 'waits for a sub-job whose completion only the old server has reported',
   },
   {
     guard: 'worker-start-checks-callers',
