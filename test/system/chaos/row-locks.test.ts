@@ -18,7 +18,7 @@ const stage = new PostgresStage()
 afterEach(() => stage.clear())
 
 /** A row of these tables belongs to a whole queue, so only the queues named `frozen-…` get such locks. */
-const QUEUE_TABLES = ['queue_policy', 'enqueue_limiter', 'throttle', 'key_state', 'topic']
+const QUEUE_TABLES = ['queue_policy', 'enqueue_limiter', 'throttle', 'key_state', 'start_log', 'topic']
 /** These tables have rows only for a moment, only next to an earlier release, or only for unhandled types. */
 const OFTEN_EMPTY = ['batch_lease', 'deduplication_deferred', 'key_hint', 'sequence_deferred', 'unknown_type']
 const QUEUES = ['default', 'limited', 'fair', 'frozen-limited', 'frozen-fair']
@@ -94,8 +94,9 @@ it(`continues the work that needs no locked row (seed ${seed})`, async () => {
       await ctx.step('after', () => 2)
     }),
   ]
+  const rates = { ratePerKey: { limit: 999, per: '1h' }, enqueueRate: { limit: 999, per: '1s' } } as const
   for (const queue of QUEUES.slice(1))
-    await hf.setPolicy(queue, { maxPerKey: 1, fair: queue.endsWith('fair'), enqueueRate: { limit: 999, per: '1s' } })
+    await hf.setPolicy(queue, { maxPerKey: 1, fair: queue.endsWith('fair'), ...rates })
   const old = await enqueueWave(hf, 'old', QUEUES)
   // This take has a row in `limit_waiter` until the client closes.
   hf.take(quota, { key: 'old-a', cost: 10, timeout: '2h' }).catch(() => {})

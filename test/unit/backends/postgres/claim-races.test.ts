@@ -60,8 +60,10 @@ it('starts the lease and takes the token after a job that arrives during a claim
     leaseExpiresAt: arrivedAt + 30_000,
   })
   await addOne()
+  // The starts count for 1,012 ms. With the time at which the claim began, they would have expired long before.
+  store.clock.freeze(arrivedAt + 1_011)
   expect(await claim(store.backend)).toEqual([])
-  store.clock.freeze(arrivedAt + 500)
+  store.clock.freeze(arrivedAt + 1_012)
   expect(await claim(store.backend)).toHaveLength(1)
 })
 
