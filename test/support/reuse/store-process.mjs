@@ -36,7 +36,8 @@ function borrow(child) {
 
 export function reuseStoreProcess() {
   childProcess.spawn = (command, args, options) => {
-    if (!args.includes('sqlite-process')) return spawn(command, args, options)
+    // The process of release 2.0.0 has no channel, and is not reused.
+    if (!args.includes('sqlite-process') || options.stdio?.[CHANNEL] === undefined) return spawn(command, args, options)
     const isAlive = idle?.exitCode === null && idle.signalCode === null
     const child = isAlive ? idle : spawn(command, args, options)
     idle = null
