@@ -24,6 +24,12 @@ async function open(dist: string, url: string, namespace = 'default') {
   return { build, hf }
 }
 
+/** Like `archiveRecentJobs`. Only a client's own build can reach its internals. */
+async function archiveRecentJobsOf(dist: string, hf: holdfast.Holdfast): Promise<void> {
+  const { clientInternals } = await import(join(dist, 'src/client/client-internals.js'))
+  clientInternals(hf).engine.backend.backend.archive.recentBytes = 0
+}
+
 export function describeMixedBuilds(version: string): void {
   const folder = temporaryFolder()
   const previousDist = useRelease(version)
@@ -131,7 +137,7 @@ export function describeMixedBuilds(version: string): void {
         const jobs = await hf.enqueueMany(inputs.map((input) => ({ job: 'every-value', input })))
         await hf.runUntilEmpty({ handlers: [everyValue(build)] })
         for (const { id } of jobs) saved.set(id, await readEverything(hf, id))
-        if (dist === CURRENT_DIST) archiveRecentJobs(hf)
+        await archiveRecentJobsOf(dist, hf)
         await hf.maintain()
         clients.push(hf)
       }
