@@ -140,6 +140,9 @@ export function leaseToken(epoch: number, workerId: string, nonce: string, ordin
 /** Returns the epoch at the start of a lease token. */
 export const tokenEpoch = (token: string): number => Number(token.slice(0, token.indexOf(':')))
 
+/** Returns when a lease began, on the store's clock. */
+export const claimTimeOf = (token: string): number => Math.floor(tokenEpoch(token) / 1000)
+
 /** The states that a job can be in after each kind of ack was applied. Stores use them to recognize a resent ack. */
 const STATES_AFTER: Readonly<Record<Ack['kind'], readonly JobState[]>> = {
   complete: ['completed'],

@@ -8,7 +8,7 @@ interface QueueAndType {
   readonly type: string
 }
 
-interface WorkerHandlers {
+export interface WorkerHandlers {
   readonly queues: readonly string[]
   readonly moreQueues: number
   readonly types: readonly string[]

@@ -96,7 +96,9 @@ export interface EventRequest {
 
 /** A send travels as an enqueue, so that threads, steps and transactions treat it like one. */
 export function eventRequest(event: EventDefinition, key: EventKey, value: unknown): EventRequest {
-  const options = { queue: EVENTS_QUEUE, idempotencyKey: addressOf(event, key), metadata: { keepMs: event.keepMs } }
+  const idempotencyKey = addressOf(event, key)
+  const metadata = { keepMs: event.keepMs, ...(event.value !== null && { isValidated: true }) }
+  const options = { queue: EVENTS_QUEUE, idempotencyKey, metadata }
   return { job: EVENT_TYPE, input: value, options }
 }
 
@@ -111,8 +113,14 @@ export function sendEventWith(
 
 type WaitForEvent = (event: EventDefinition, key: EventKey, options: WaitForEventOptions) => Promise<never>
 
-/** Builds `ctx.waitForEvent` for one run. The worker recognizes such a wait by its name, and subscribes the job. */
-export function eventWaiter(waitFor: (name: string, options: WaitForEventOptions) => Promise<unknown>): WaitForEvent {
+/**
+ * Builds `ctx.waitForEvent` for one run. The worker recognizes such a wait by its name, and subscribes the job. If the
+ * schema rejects the value, the handler gets the error only after `onRejected`, which may stop the run instead.
+ */
+export function eventWaiter(
+  waitFor: (name: string, options: WaitForEventOptions) => Promise<unknown>,
+  onRejected?: (name: string, reason: string) => Promise<unknown>,
+): WaitForEvent {
   const counts = new Map<string, number>()
   return (event, key, options) => {
     const address = reportAsMisuse('waitForEvent', event?.name, () => {
@@ -121,19 +129,25 @@ export function eventWaiter(waitFor: (name: string, options: WaitForEventOptions
     })
     const count = (counts.get(address) ?? 0) + 1
     counts.set(address, count)
-    const wait = waitFor(eventSignal(address, count), options)
-    const parsed = outcomeOf(wait).then((value) => parseReceived(event, value)) as Promise<never>
+    const name = eventSignal(address, count)
+    const wait = waitFor(name, options)
+    const reject = async (error: HoldfastError): Promise<never> => {
+      await onRejected?.(name, error.message)
+      throw misuse('waitForEvent', event.name, error)
+    }
+    const parsed = outcomeOf(wait).then((value) => parseReceived(event, value, reject)) as Promise<never>
     return Awaited.of(parsed, (interest, isNew) => Awaited.relay(wait, interest, isNew))
   }
 }
 
 /** `undefined` means a timeout, so an omitted value arrives as null. */
-function parseReceived({ name, value: schema }: EventDefinition, value: unknown): unknown {
+function parseReceived(
+  { name, value: schema }: EventDefinition,
+  value: unknown,
+  reject: (error: HoldfastError) => Promise<never>,
+): unknown {
   if (schema === null || value === undefined) return value
   return parseWithSchema(name, schema, value, 'value')
     .catch((error) => (value === null ? parseWithSchema(name, schema, undefined, 'value') : Promise.reject(error)))
-    .then(
-      (parsed) => parsed ?? null,
-      (error: HoldfastError) => Promise.reject(misuse('waitForEvent', name, error)),
-    )
+    .then((parsed) => parsed ?? null, reject)
 }

@@ -1,6 +1,13 @@
 /** Store reads that several actors share: the children of a job, job states, step checkpoints and the worker list. */
 
-import type { JobSteps, Reply, StoredCheckpoint, StoredJob } from '../../backends/protocol/index.ts'
+import type {
+  JobSteps,
+  QueueType,
+  Reply,
+  StoredCheckpoint,
+  StoredJob,
+  TypeFacts,
+} from '../../backends/protocol/index.ts'
 import { isBlobRef } from '../../backends/value/blob-ref.ts'
 import type { HoldfastError } from '../../core/errors.ts'
 import type { JobId, JobState } from '../../core/job.ts'
@@ -114,3 +121,9 @@ export async function listWorkers(
 
 export const storeTime = async ({ backend }: { readonly backend: BackendActor }): Promise<number> =>
   Math.floor((await backend.ask('schedule.list', { ids: [], due: false, after: null, limit: 1 })).nowMs)
+
+/** Reads the hooks and the codec that the latest worker of each queue and type has recorded. */
+export async function readTypeFacts(backend: BackendActor): Promise<readonly (QueueType & TypeFacts)[]> {
+  const { types } = await backend.ask('type.list', {})
+  return types.map(({ queue, type, facts }) => ({ queue, type, ...(JSON.parse(facts) as TypeFacts) }))
+}

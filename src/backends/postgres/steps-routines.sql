@@ -19,10 +19,12 @@ BEGIN
     ) INTO entries FROM step WHERE is_kept;
   END IF;
   IF has_signals THEN
-    WITH signal AS (DELETE FROM holdfast.job_signal WHERE job_seq = in_seq RETURNING *)
+    WITH signal AS (DELETE FROM holdfast.job_signal WHERE job_seq = in_seq RETURNING *),
+    validated AS (DELETE FROM holdfast.validated_signal WHERE job_seq = in_seq RETURNING number)
     SELECT entries || array_agg(
       json_build_object(
-        'signal', signal.number, 'at', signal.at, 'key', signal.key, 'name', signal.name, 'value', signal.value
+        'signal', signal.number, 'at', signal.at, 'key', signal.key, 'name', signal.name, 'value', signal.value,
+        'is_validated', CASE WHEN signal.number IN (SELECT number FROM validated) THEN 1 END
       )
       ORDER BY signal.number
     ) INTO entries FROM signal WHERE is_kept;

@@ -62,7 +62,7 @@ export const JOB_FIELDS = {
   retry:            { sql: nullable('retry', 'json'),                 bulk: 'unset', redis: NULL_DEFAULT,           isRead: true },
   idempotencyKey:   { sql: { param: 'key' },                          bulk: 'unset', redis: NULL_DEFAULT,           isRead: true },
   concurrencyKey:   { sql: { param: 'concurrency_key' },              bulk: 'unset', redis: NULL_DEFAULT,           isRead: true },
-  metadata:         { sql: nullable('metadata', 'json'),              bulk: 'unset', redis: NULL_DEFAULT,           isRead: true },
+  metadata:         { sql: nullable('metadata', 'json'),              bulk: 'batch', redis: NULL_DEFAULT,           isRead: true },
   traceId:          { sql: nullable('trace_id', 'text'),              bulk: 'unset', redis: NULL_DEFAULT,           isRead: true },
   keepResultMs:     { sql: nullable('keep_result_ms', 'bigint'),      bulk: 'batch', redis: NULL_DEFAULT,           isRead: true },
   replayOf:         { sql: { param: 'replay_of' },                    bulk: 'unset', redis: NULL_DEFAULT,           isRead: true },

@@ -22,6 +22,7 @@ import type { StoredCheckpoint, StoredSignal } from './step-messages.ts'
 import type { Pause, QueueLimits } from './store-messages.ts'
 import type { GroupPosition, StoredEvent, StreamPartition, StreamRetention } from './stream-messages.ts'
 import type { Topic } from './topic-messages.ts'
+import type { StoredType } from './type-messages.ts'
 
 /** The recent starts under a rate limit, oldest first (see shared/start-log.ts). */
 export type StartLog = readonly (readonly [at: number, starts: number])[]
@@ -153,6 +154,8 @@ export interface MoveRecords {
   key: MovedKey
   /** Sorted by type. A worker that starts can change these records even in a closed namespace. */
   retention: { readonly queue: string; readonly owners: readonly StoredOwner[] }
+  /** A worker that starts can change these too. Expired records are not copied. */
+  type: StoredType
   /**
    * The jobs of one queue are exported in enqueue order, whatever their states. Queues should be interleaved by enqueue
    * time, because a SQL target lists all jobs in the order of their import. A job brings its idempotency key.
@@ -173,5 +176,5 @@ export interface MoveRecords {
 
 export type MoveKind = keyof MoveRecords
 
-/** The command reads the other kinds with `job.liveOutput`, `entity.*`, `schedule.list` and `stream.read`. */
-export type ExportedKind = Exclude<MoveKind, 'chunk' | 'entity' | 'schedule' | 'event'>
+/** The command reads the other kinds with `type.list`, `job.liveOutput`, `entity.*`, `schedule.list` and `stream.read`. */
+export type ExportedKind = Exclude<MoveKind, 'type' | 'chunk' | 'entity' | 'schedule' | 'event'>

@@ -4,6 +4,7 @@
  * `store.maintain`, and a claim that finds a passed deadline. Without a record, the age of the request applies.
  */
 import type { QueueType } from './store-messages.ts'
+import type { TypeRecord } from './type-messages.ts'
 
 /** A record outlives its worker, because other services finish its jobs mostly while it is down. */
 export const OWNER_RETENTION_MS = 30 * 86_400_000
@@ -37,7 +38,7 @@ export interface RetentionProtocol {
    * longer one that is younger than `OWNER_ACTIVE_MS`. Only the record's `deadMs` changes then.
    */
   'retention.record': {
-    request: { readonly owners: readonly RetentionOwner[] }
+    request: { readonly owners: readonly RetentionOwner[]; readonly types?: readonly TypeRecord[] }
     reply: Record<string, never>
   }
 }

@@ -20,6 +20,8 @@ export interface NewSignal {
   /** Deduplicates signals. A job accepts each key once, whether it was sent twice or resent after a lost reply. */
   readonly key: string
   readonly value: Payload
+  /** The sender's schema has accepted the value. */
+  readonly isValidated?: true
   /** A job that has finished in this state and has no replay yet keeps the signal for its replay. */
   readonly keepIf?: 'dlq' | 'cancelled'
 }
@@ -33,7 +35,13 @@ export interface StoredSignal {
   /** When the signal arrived, on the store's clock. */
   readonly at: number
   readonly value: Payload
+  /** As in `NewSignal`. */
+  readonly isValidated?: true
 }
+
+/** The field is absent unless it is true. */
+export const validationField = (isValidated: unknown): Pick<StoredSignal, 'isValidated'> =>
+  isValidated ? { isValidated: true } : {}
 
 /**
  * - `delivered`: the job was waiting for this signal and is now ready.
@@ -45,10 +53,16 @@ export type SignalOutcome =
   'delivered' | 'stored' | 'full' | 'already_terminal' | 'not_found' | { readonly forwardTo: readonly JobId[] }
 
 /** The copy of a signal for a replay. Its key makes copying idempotent. */
-export const inheritedSignal = ({ number, name, value }: Omit<StoredSignal, 'at'>): Omit<NewSignal, 'id'> => ({
+export const inheritedSignal = ({
+  number,
+  name,
+  value,
+  isValidated,
+}: Omit<StoredSignal, 'at'>): Omit<NewSignal, 'id'> => ({
   name,
   key: `:inherited ${number}`,
   value,
+  ...validationField(isValidated),
 })
 
 /** Returns copies of the signals that a source has kept since its replay was prepared. */

@@ -12,6 +12,7 @@ const KIND_LABELS: Readonly<Record<MoveProgress['kind'], string>> = {
   queue: 'queue policies and topics',
   key: 'concurrency keys',
   retention: 'retention settings',
+  type: 'job type records',
   job: 'jobs',
   chunk: 'live output chunks',
   dependency: 'dependencies',

@@ -5,7 +5,7 @@ import { CLOCK_TOLERANCE_MS, type MoveKind } from '../../backends/protocol/index
 import { isHoldfastError } from '../../core/errors.ts'
 import { formatDuration } from '../../observe/explain/wording.ts'
 import { infosOf, seenAndLoadingWorkers } from '../../worker/worker-list.ts'
-import { nameOf } from './compare.ts'
+import { isRecordedByWorkers, nameOf } from './compare.ts'
 import type { TargetFacts } from './inspect.ts'
 import { describeClosure, isClosed, type Mark } from './mark.ts'
 import { readPages } from './pages.ts'
@@ -32,7 +32,7 @@ export async function checkWorkers({ backend, label }: Store): Promise<string | 
 /** A namespace in which a worker has only been started counts as empty. */
 async function firstRecord(store: Store): Promise<string | null> {
   for await (const { kind, records } of readPages(store, false))
-    if (kind !== 'retention' && records[0] !== undefined) return nameOf<MoveKind>(kind, records[0])
+    if (!isRecordedByWorkers(kind) && records[0] !== undefined) return nameOf<MoveKind>(kind, records[0])
   return null
 }
 

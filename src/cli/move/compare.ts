@@ -18,6 +18,7 @@ const NAMES: { readonly [Kind in MoveKind]: (record: MoveRecords[Kind]) => strin
   queue: ({ queue }) => queue,
   key: ({ queue, key }) => `${key} of queue ${queue}`,
   retention: ({ queue }) => `of queue ${queue}`,
+  type: ({ queue, type }) => `${type} in queue ${queue}`,
   job: ({ id }) => id,
   chunk: ({ id, end }) => `${end} of job ${id}`,
   dependency: ({ parent, child }) => `of ${child} on ${parent}`,
@@ -27,6 +28,8 @@ const NAMES: { readonly [Kind in MoveKind]: (record: MoveRecords[Kind]) => strin
   stream: ({ stream }) => stream,
   event: ({ stream, partition, offset }) => `${offset} of ${stream}/${partition}`,
 }
+
+export const isRecordedByWorkers = (kind: MoveKind): boolean => kind === 'retention' || kind === 'type'
 
 export const nameOf = <Kind extends MoveKind>(kind: Kind, record: MoveRecords[Kind]): string =>
   `${kind} ${NAMES[kind](record)}`
@@ -68,7 +71,7 @@ function pageVisitor(visit: Visitor, horizon: number): (page: Page) => void {
   const lastJobs = new Map<string, string>()
   return ({ kind, records }) => {
     // A worker that starts during the move changes these.
-    if (kind === 'retention') return
+    if (isRecordedByWorkers(kind)) return
     for (const record of records) {
       const name = nameOf<MoveKind>(kind, record)
       if (kind === 'job') {

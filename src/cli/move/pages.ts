@@ -50,6 +50,7 @@ export async function* readPages(store: Store, skipsHistory: boolean): AsyncGene
   yield* exported(store, 'queue')
   yield* exported(store, 'key')
   yield* exported(store, 'retention')
+  yield* split('type', (await store.backend.ask('type.list', {})).types)
   for await (const jobs of store.mover.export('job')) {
     const records = skipsHistory ? jobs.filter((job) => !isHistory(job)) : jobs
     yield { kind: 'job', records, skipped: jobs.length - records.length }

@@ -4,13 +4,14 @@
  * dies. It is then cancelled with `keep` as its retention.
  */
 
-import type { EventService, Subscription } from '../../actors/attempt/steps/event-service.ts'
+import type { EventContent, EventService, Subscription } from '../../actors/attempt/steps/event-service.ts'
 import type { FiredTrigger, TriggerHandler } from '../../actors/features/dependencies/triggers.ts'
 import { loadField } from '../../actors/kernel/blobs.ts'
-import type { Dependency, StoredJob } from '../../backends/protocol/index.ts'
+import { type Dependency, type StoredJob, validationField } from '../../backends/protocol/index.ts'
 import { requireReadable } from '../../backends/value/envelope.ts'
 import { addressInSignal, EVENTS_QUEUE } from '../../core/event-names.ts'
-import type { JobDefinition, JobId, Payload } from '../../core/job.ts'
+import type { JobDefinition, JobId } from '../../core/job.ts'
+import { ownMetadata } from '../../core/origin.ts'
 import { warnOfError } from '../../core/telemetry.ts'
 import { triggerId } from '../../core/trigger.ts'
 import { batchesOf, groupBy } from '../../core/values/chunks.ts'
@@ -44,7 +45,7 @@ export class EventDelivery implements EventService, TriggerHandler {
     const key = addressInSignal(signal)
     const { id } = await this.context.backend.ask('job.idempotencyOwner', { queue: EVENTS_QUEUE, key })
     const event = id === null ? null : await this.get(id)
-    return event && { at: event.createdAt, value: await this.#valueOf(event) }
+    return event && { at: event.createdAt, ...(await this.#contentOf(event)) }
   }
 
   subscribe(subscription: Subscription): Promise<void> {
@@ -82,11 +83,11 @@ export class EventDelivery implements EventService, TriggerHandler {
    */
   async #signalList(list: JobId, event: StoredJob): Promise<void> {
     const { backend } = this.context
-    const sender = new SignalSender(backend, await this.#valueOf(event))
+    const sender = new SignalSender(backend, await this.#contentOf(event))
     for await (const { subscriptions, last } of this.#lists.pages(list, String(event.metadata?.deliveredTo ?? ''))) {
       await sender.send(subscriptions)
       if (last === undefined || sender.hasPostponed) continue
-      const metadata = { keepMs: keepMsOf(event), deliveredTo: last }
+      const metadata = { ...ownMetadata(event.metadata), deliveredTo: last }
       await backend.ask('job.edit', { id: event.id, metadata, whenFull: 'always' })
     }
     await sender.finish()
@@ -124,16 +125,16 @@ export class EventDelivery implements EventService, TriggerHandler {
       event = await this.read(signal)
     }
     if (event === null) return new Set()
-    const sender = new SignalSender(this.context.backend, event.value)
+    const sender = new SignalSender(this.context.backend, event)
     await sender.send(needed)
     return sender.finish()
   }
 
   /** Throws if this client lacks the codec or the blob store of the value. */
-  async #valueOf(event: StoredJob): Promise<Payload> {
+  async #contentOf(event: StoredJob): Promise<EventContent> {
     const { payload } = await loadField(this.context.backend, event, 'payload')
     requireReadable(payload)
     // A wait returns `undefined` only after a timeout.
-    return payload === '' ? 'null' : payload
+    return { value: payload === '' ? 'null' : payload, ...validationField(event.metadata?.isValidated) }
   }
 }

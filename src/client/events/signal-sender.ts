@@ -1,12 +1,18 @@
 /** Sends the value of one event to its subscribers, and to the replays of those that have finished. */
 
-import type { Subscription } from '../../actors/attempt/steps/event-service.ts'
+import type { EventContent, Subscription } from '../../actors/attempt/steps/event-service.ts'
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { LOCK_WAIT_MS } from '../../actors/kernel/lock-backoff.ts'
 import { isLockError } from '../../backends/backend.ts'
 import { sizeOf } from '../../backends/codec.ts'
-import { CHILDREN_MAX, type LockWait, type NewSignal, SMALL_WRITE_BYTES } from '../../backends/protocol/index.ts'
-import type { JobId, Payload } from '../../core/job.ts'
+import {
+  CHILDREN_MAX,
+  type LockWait,
+  type NewSignal,
+  SMALL_WRITE_BYTES,
+  validationField,
+} from '../../backends/protocol/index.ts'
+import type { JobId } from '../../core/job.ts'
 import { chunksOf } from '../../core/values/chunks.ts'
 
 const CALL_LIMITS = { size: 4 * 1024 * 1024, count: CHILDREN_MAX }
@@ -18,7 +24,7 @@ export class SignalSender {
 
   constructor(
     private readonly backend: BackendActor,
-    private readonly value: Payload,
+    private readonly event: EventContent,
   ) {}
 
   get hasPostponed(): boolean {
@@ -27,9 +33,9 @@ export class SignalSender {
 
   /** Leaves a locked job to `finish`, so that later subscribers do not wait for it. */
   send(subscriptions: readonly Subscription[]): Promise<void> {
-    const { value } = this
+    const content = { value: this.event.value, ...validationField(this.event.isValidated) }
     const signals = subscriptions.map(
-      ({ id, signal }): NewSignal => ({ id, name: signal, key: `:${signal}`, value, keepIf: 'dlq' }),
+      ({ id, signal }): NewSignal => ({ id, name: signal, key: `:${signal}`, ...content, keepIf: 'dlq' }),
     )
     return this.#store(signals, { lockWaitMs: LOCK_WAIT_MS.first })
   }
@@ -41,7 +47,7 @@ export class SignalSender {
   }
 
   async #store(all: readonly NewSignal[], wait: LockWait): Promise<void> {
-    const bytes = sizeOf(this.value)
+    const bytes = sizeOf(this.event.value)
     const whenFull = bytes <= SMALL_WRITE_BYTES ? 'always' : 'reserve'
     const forwarded: NewSignal[] = []
     for (const signals of chunksOf(all, () => bytes, CALL_LIMITS)) {

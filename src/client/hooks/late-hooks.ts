@@ -88,7 +88,7 @@ export class LateHooks implements TriggerHandler {
     await this.#forEachBatch(ids, hasHooks, (jobs) => this.#attachTo(jobs.filter(({ job }) => !isTerminal(job.state))))
   }
 
-  /** Returns a test for the jobs that a running worker would give an `onCancelled` hook. */
+  /** Returns a test for the jobs that a worker's definition would give an `onCancelled` hook. */
   async cancelHookFilter(): Promise<(job: StoredJob) => boolean> {
     const workers = await this.#context.definitions.publishers().catch((error: HoldfastError) => {
       if (isRefusal(error)) return []

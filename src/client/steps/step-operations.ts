@@ -10,6 +10,7 @@ import {
   SIGNALS_MAX,
   type SignalOutcome,
   type StoredJob,
+  validationField,
 } from '../../backends/protocol/index.ts'
 import { HoldfastError, invalidArgument } from '../../core/errors.ts'
 import type { JobId } from '../../core/job.ts'
@@ -25,7 +26,7 @@ import type { SubJobGroup } from '../../definitions/sub-jobs.ts'
 import { toRecords } from '../../rules/steps/checkpoint.ts'
 import { isCallbackName } from '../../rules/steps/markers.ts'
 import { parseSignalName } from '../../rules/steps/options.ts'
-import { parseSignal } from '../../rules/steps/signal-validation.ts'
+import { parseSignal, requireListedSignal } from '../../rules/steps/signal-validation.ts'
 import { idsInInputOrder, storedCalls } from '../../rules/steps/sub-jobs.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { isJobId } from '../jobs/job-id.ts'
@@ -93,9 +94,14 @@ export function stepCalls(context: StepOperationsContext): StepClient {
       }
       if (isCallbackName(signal.name))
         throw invalidArgument('name', 'belongs to a callback. Send a request to its signed URL instead')
-      if (listsSignals(options.job)) await parseSignal(options.job, signal, context.payloadBytesMax)
+      const hasSchema = listsSignals(options.job) && requireListedSignal(options.job, signal.name) !== null
+      if (hasSchema) await parseSignal(options.job as JobContract, signal, context.payloadBytesMax)
       if (!isJobId(id)) throw notFound(String(id), context.namespace)
-      return requireAccepted(await sendSignal(signal, backend), id, context.namespace)
+      return requireAccepted(
+        await sendSignal({ ...signal, ...validationField(hasSchema) }, backend),
+        id,
+        context.namespace,
+      )
     },
     steps: async (id) => (isJobId(id) ? toRecords(await loadEach(backend, await readSteps(id, backend), 'value')) : []),
     subJobs: async (id) => {

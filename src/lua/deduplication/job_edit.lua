@@ -15,6 +15,7 @@
 --!   means that nothing changed, and is followed by the stored metadata.
 
 local clock = require('lib/clock')
+local job_options = require('lib/job_options')
 local job_record = require('lib/job_record')
 local permissions = require('lib/permissions')
 local move_unstarted = require('deduplication/move_unstarted')
@@ -24,41 +25,6 @@ local remove_waiting = require('jobs/waiting/remove_waiting')
 local type_labels = require('limits/type_labels')
 local feed_moves = require('streams/feed_moves')
 local partition_queue = Variant.TOPIC and require('topics/partition_queue')
-
--- Returns the position after the JSON object that starts at `start`, or nil if the object does not end.
-local function object_end(json, start)
-  local depth, is_in_string, position = 0, false, start
-  while true do
-    -- Jump to the next character that matters: a quote or backslash inside a string, or a quote or brace outside.
-    position = string.find(json, is_in_string and '["\\]' or '["{}]', position)
-    if not position then return nil end
-    local char = string.sub(json, position, position)
-    if char == '\\' then
-      position = position + 1 -- skip the escaped character
-    elseif char == '"' then
-      is_in_string = not is_in_string
-    else
-      depth = depth + (char == '{' and 1 or -1)
-    end
-    position = position + 1
-    if depth == 0 then return position end
-  end
-end
-
--- Splits the options line of a definition into the metadata and the texts before and after it. Returns
--- nil if the line is corrupt. All user text before the metadata is escaped, so a plain search finds the right field.
-local function split_at_metadata(options)
-  local _, colon = string.find(options, '"metadata":', 1, true)
-  if not colon then
-    -- New metadata becomes the last field.
-    local other_options = #options > Definition.EMPTY_OPTIONS_LENGTH and string.sub(options, 1, -2) .. ',' or '{'
-    return other_options .. '"metadata":', 'null', '}'
-  end
-  -- The value is null or an object. `()` captures the position after the match.
-  local value_end = string.match(options, '^null()', colon + 1) or object_end(options, colon + 1)
-  if not value_end then return nil end
-  return string.sub(options, 1, colon), string.sub(options, colon + 1, value_end - 1), string.sub(options, value_end)
-end
 
 -- Returns whether the job's handler has ever run. A claim alone does not count, because a worker can hand a job back
 -- without running it. `run` is the parsed run record.
@@ -157,7 +123,7 @@ local definition, run_record = redis.call('HGET', Key.definitions, id), redis.ca
 if not definition then return EditCode.NOT_FOUND end
 local job = parse_job(definition, run_record)
 if not job then return EditCode.CORRUPT end
-local before_metadata, stored_metadata, after_metadata = split_at_metadata(job.options)
+local before_metadata, stored_metadata, after_metadata = job_options.split_at_metadata(job.options)
 if not stored_metadata then return EditCode.CORRUPT end
 if has_started(job.run) then return EditCode.ALREADY_STARTED .. read_states.read({ id })[1] end
 if expected ~= '' and expected ~= stored_metadata then return EditCode.OTHER_METADATA .. stored_metadata end

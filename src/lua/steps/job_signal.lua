@@ -7,7 +7,7 @@
 --! args per signal:
 --!   id          the job
 --!   signal_key  deduplicates the signal. A duplicate is reported as stored
---!   name        the signal's name, as JSON
+--!   name        the signal's name as JSON, which `SignalHead.VALIDATED` may follow
 --!   value       its value, with its `Encoding`
 --! returns: a `SignalCode` per signal
 
@@ -44,7 +44,8 @@ local function unconsumed_count(step_header)
 end
 
 -- Each name in `awaited_names` follows a line feed.
-local function awaits(step_header, name)
+local function awaits(step_header, head)
+  local name = string.match(head, '^".*"') or head
   return string.find(step_header.awaited_names .. '\n', '\n' .. name .. '\n', 1, true)
 end
 

@@ -5,7 +5,8 @@
 import { hash } from 'node:crypto'
 import type { JobId } from '../../core/job.ts'
 
-export type MarkerMethod = 'callback' | 'patched'
+/** `rejected` stores nothing. It reports that the handler's schema has rejected the value of an event. */
+export type MarkerMethod = 'callback' | 'patched' | 'rejected'
 
 /** The value of a callback's marker. `until` is the expiry on the store's clock. */
 export interface CallbackMarker {

@@ -1,5 +1,8 @@
 /** The store operations that `ctx.waitForEvent` needs. The client implements them in `client/events/`. */
-import type { JobId, Payload } from '../../../core/job.ts'
+import type { StoredSignal } from '../../../backends/protocol/index.ts'
+import type { JobId } from '../../../core/job.ts'
+
+export type EventContent = Pick<StoredSignal, 'value' | 'isValidated'>
 
 export interface Subscription {
   readonly id: JobId
@@ -10,6 +13,6 @@ export interface Subscription {
 
 export interface EventService {
   /** Returns the event that a wait with this signal name waits for, or null if it is not stored. */
-  read(signal: string): Promise<{ readonly at: number; readonly value: Payload } | null>
+  read(signal: string): Promise<(EventContent & { readonly at: number }) | null>
   subscribe(subscription: Subscription): Promise<void>
 }

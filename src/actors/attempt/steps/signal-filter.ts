@@ -1,6 +1,6 @@
 /**
  * Validates the stored signals of one run against the job definition, because a sender may not have had the definition.
- * An invalid signal is reported and hidden from the handler. It never fails the job.
+ * An invalid signal is reported and hidden from the handler, unless its sender's schema has accepted it.
  */
 import type { StoredSignal } from '../../../backends/protocol/index.ts'
 import { toFailure } from '../../../core/failure.ts'
@@ -9,9 +9,14 @@ import { parseSignal, type SignalDefinition } from '../../../rules/steps/signal-
 import type { AttemptOwner } from '../attempt-owner.ts'
 import { createLog } from '../job-log.ts'
 
+export interface CheckedSignal extends StoredSignal {
+  /** Why this worker's schema rejects a signal with `isValidated`. The wait that takes the signal stops the run. */
+  readonly rejection?: string
+}
+
 export class SignalFilter {
   /** By signal number, so that each signal is validated once. Null stands for an invalid signal. */
-  readonly #results = new Map<number, Promise<StoredSignal | null>>()
+  readonly #results = new Map<number, Promise<CheckedSignal | null>>()
   readonly #invalidNumbersByName = new Map<string, readonly number[]>()
 
   constructor(
@@ -19,8 +24,8 @@ export class SignalFilter {
     private readonly definition: SignalDefinition,
   ) {}
 
-  /** Returns the valid signals, with the output of their schemas as values. */
-  async selectValid(signals: readonly StoredSignal[]): Promise<readonly StoredSignal[]> {
+  /** Returns the valid signals, with the output of their schemas as values, and those that have a `rejection`. */
+  async selectValid(signals: readonly StoredSignal[]): Promise<readonly CheckedSignal[]> {
     const results = signals.map((signal) => {
       const result = this.#results.get(signal.number) ?? this.#validate(signal)
       this.#results.set(signal.number, result)
@@ -36,10 +41,11 @@ export class SignalFilter {
     return numbers
   }
 
-  async #validate(signal: StoredSignal): Promise<StoredSignal | null> {
+  async #validate(signal: StoredSignal): Promise<CheckedSignal | null> {
     try {
       return { ...signal, value: await parseSignal(this.definition, signal, this.owner.env.payloadBytesMax) }
     } catch (error) {
+      if (signal.isValidated) return { ...signal, rejection: toFailure(error).message }
       const { name, number } = signal
       this.#invalidNumbersByName.set(name, [...(this.#invalidNumbersByName.get(name) ?? []), number])
       // The job's log also reaches the dashboard and the CLI, where the sender can see it.

@@ -45,6 +45,7 @@ export function applyAck(row: JobRow, ack: Ack, now: number): AckResult {
     return row.run.token === ack.token && statesAfter(ack).includes(row.state) ? 'alreadyApplied' : 'leaseLost'
   }
   const { kind } = ack
+  if (ack.metadata !== undefined) row.definition = { ...row.definition, metadata: JSON.parse(ack.metadata) }
   if (ack.update !== undefined) applyUpdate(row, ack.update, now)
   // After a cancellation request, an ack that would let the job run again cancels it instead. That includes a requeue
   // that a reaper decided on before the request.

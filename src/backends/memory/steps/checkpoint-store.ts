@@ -13,6 +13,7 @@ import {
   STEPS_PAGE,
   type StoredCheckpoint,
   type StoredSignal,
+  validationField,
 } from '../../protocol/index.ts'
 
 export class CheckpointStore {
@@ -45,10 +46,10 @@ export class CheckpointStore {
   }
 
   /** Stores a signal, unless its key is a duplicate or the job has too many pending signals. */
-  accept({ name, key, value }: Omit<NewSignal, 'id'>, at: number): 'new' | 'known' | 'full' {
+  accept({ name, key, value, isValidated }: Omit<NewSignal, 'id'>, at: number): 'new' | 'known' | 'full' {
     if (this.signalKeys.has(key)) return 'known'
     if (this.signals.length >= SIGNALS_MAX) return 'full'
-    this.wake(at, name, value)
+    this.wake(at, name, value, isValidated)
     this.signalKeys.set(key, this.signalCount)
     return 'new'
   }
@@ -58,9 +59,9 @@ export class CheckpointStore {
   }
 
   /** Adds a signal. An unnamed signal ends the wait with the earliest deadline. */
-  wake(at: number, name = '', value: NewSignal['value'] = ''): void {
+  wake(at: number, name = '', value: NewSignal['value'] = '', isValidated = false): void {
     this.signalCount += 1
-    this.signals.push({ number: this.signalCount, name, at, value })
+    this.signals.push({ number: this.signalCount, name, at, value, ...validationField(isValidated) })
   }
 
   read(after: number): JobSteps {

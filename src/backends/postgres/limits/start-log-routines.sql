@@ -125,3 +125,40 @@ BEGIN
 END
 $body$;
 GRANT EXECUTE ON FUNCTION holdfast.key_log_starts TO PUBLIC;
+
+-- Takes back one start of the time `claimed_at`, from the entry that holds it. Later starts must keep their times.
+CREATE OR REPLACE FUNCTION holdfast.start_log_without(log bigint[], claimed_at bigint) RETURNS bigint[]
+LANGUAGE plpgsql IMMUTABLE AS $body$
+BEGIN
+  FOR i IN 1..array_length(log, 1) LOOP
+    CONTINUE WHEN log[i][1] < claimed_at;
+    log[i][2] := greatest(0, log[i][2] - 1);
+    EXIT;
+  END LOOP;
+  RETURN log;
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.start_log_without TO PUBLIC;
+
+-- Returns one start to the buckets and logs of a queue and of its key `in_key`, which may be NULL.
+CREATE OR REPLACE FUNCTION holdfast.start_refund(in_ns integer, in_queue text, in_key text, claimed_at bigint)
+RETURNS void LANGUAGE plpgsql SET enable_seqscan = off AS $body$
+BEGIN
+  -- A key's state also changes only under this lock.
+  PERFORM FROM holdfast.queue_policy
+  WHERE namespace_id = in_ns AND queue = in_queue AND (rate_limit IS NOT NULL OR (by_key AND in_key IS NOT NULL))
+  FOR NO KEY UPDATE;
+  IF NOT FOUND THEN RETURN; END IF;
+  UPDATE holdfast.queue_policy SET rate_debt = greatest(0, rate_debt - rate_per_ms)
+  WHERE namespace_id = in_ns AND queue = in_queue AND rate_limit IS NOT NULL;
+  -- The next claim checks a key whose `wake_at` has passed.
+  UPDATE holdfast.key_state
+  SET
+    rate_debt = greatest(0, rate_debt - split_part(rate_of, '/', 2)::bigint),
+    wake_at = CASE WHEN wake_at IS NOT NULL THEN claimed_at END
+  WHERE namespace_id = in_ns AND queue = in_queue AND key = in_key AND rate_debt IS NOT NULL AND rate_of IS NOT NULL;
+  UPDATE holdfast.start_log SET log = holdfast.start_log_without(log, claimed_at)
+  WHERE namespace_id = in_ns AND queue = in_queue AND key IN ('', in_key);
+END
+$body$;
+GRANT EXECUTE ON FUNCTION holdfast.start_refund TO PUBLIC;

@@ -16,6 +16,7 @@ import {
 import { namespaceKey, QueueKeys } from '../key.ts'
 import { listOf, numberOf, textOf } from '../reply.ts'
 import { BATCH, type RedisSession } from '../session.ts'
+import { recordTypes } from './type-records.ts'
 
 type Owner = Omit<StoredOwner, 'expiresAt'>
 
@@ -46,12 +47,13 @@ async function writeOwners(session: RedisSession, queue: string, owners: readonl
 
 export async function recordOwners(
   session: RedisSession,
-  { owners }: Request<'retention.record'>,
+  { owners, types = [] }: Request<'retention.record'>,
 ): Promise<Reply<'retention.record'>> {
   const { servers, scripts, namespace } = session
   const byQueue = groupBy(owners, ({ queue }) => queue)
   const [listed] = await Promise.all([
     session.runShared('owner_queues', [OWNER_RETENTION_MS, BATCH.reads, ...byQueue.keys()]),
+    recordTypes(session, types),
     ...[...byQueue].map(([queue, each]) => writeOwners(session, queue, each)),
   ])
   const [now, expiredQueues] = listOf(listed)

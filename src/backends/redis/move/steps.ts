@@ -4,7 +4,7 @@ import { StepHeader } from '../../../lua/key-map/records.ts'
 import type { JobSteps, MovedJob, StoredCheckpoint } from '../../protocol/index.ts'
 import { NEVER } from '../jobs/definition.ts'
 import { parseJson } from '../jobs/record.ts'
-import { replays as readReplays, steps as readSteps } from '../steps/checkpoints.ts'
+import { replays as readReplays, steps as readSteps, signalHead } from '../steps/checkpoints.ts'
 import { valueArgument } from '../value-argument.ts'
 import { timeText } from './format.ts'
 import type { Slot } from './slot.ts'
@@ -43,11 +43,11 @@ export function importSteps(slot: Slot, id: string, job: MovedJob, sweepAt: numb
   const { count = 0, pending = [], keyDigests = [] } = job.signals ?? {}
   for (const { number, at, head, value } of steps)
     slot.set(Key.steps, `${StepField.CHECKPOINT}${number} ${id}`, valueArgument(value, `${timeText(at)}${head}\n`))
-  for (const { number, at, name, value } of pending)
+  for (const { number, at, value, ...signal } of pending)
     slot.set(
       Key.steps,
       `${StepField.SIGNAL}${number} ${id}`,
-      valueArgument(value, `${timeText(at)}${JSON.stringify(name)}\n`),
+      valueArgument(value, `${timeText(at)}${signalHead(signal)}\n`),
     )
   for (const [index, digest] of keyDigests.entries()) {
     slot.set(Key.steps, `${StepField.KEY_DIGEST}${index + 1} ${id}`, digest)

@@ -6,7 +6,7 @@
 import type { JobDefinition, JobId, Payload } from '../../../core/job.ts'
 import { SignalCode } from '../../../lua/key-map/codes.ts'
 import { Key, StepField } from '../../../lua/key-map/keys.ts'
-import { Encoding, StepHeader, ValueKind } from '../../../lua/key-map/records.ts'
+import { Encoding, SignalHead, StepHeader, ValueKind } from '../../../lua/key-map/records.ts'
 import {
   inheritedSignal,
   type JobSteps,
@@ -20,7 +20,9 @@ import {
   type SignalOutcome,
   STEPS_PAGE,
   type StepQuery,
+  type StoredSignal,
   signalsAfter,
+  validationField,
   withOmittedValue,
 } from '../../protocol/index.ts'
 import type { QueueContext } from '../archive/buckets.ts'
@@ -112,6 +114,7 @@ const decodePage = ([records, more, signals, signalCount]: readonly RedisReply[]
   signals: decodeEntries(listOf(signals)).map(({ head, ...rest }) => ({
     ...rest,
     name: parseJson<string>(head, 'signal'),
+    ...validationField(head.endsWith(SignalHead.VALIDATED)),
   })),
   signalCount: numberOf(signalCount),
 })
@@ -177,10 +180,13 @@ export async function signal(
   return { outcomes, ...damaged.reply }
 }
 
-const signalArguments = ({ key, name, value }: Omit<NewSignal, 'id'>): readonly RedisArgument[] => [
-  key,
-  JSON.stringify(name),
-  valueArgument(value),
+export const signalHead = ({ name, isValidated }: Pick<StoredSignal, 'name' | 'isValidated'>): string =>
+  JSON.stringify(name) + (isValidated ? SignalHead.VALIDATED : '')
+
+const signalArguments = (signal: Omit<NewSignal, 'id'>): readonly RedisArgument[] => [
+  signal.key,
+  signalHead(signal),
+  valueArgument(signal.value),
 ]
 
 interface JobAddress {

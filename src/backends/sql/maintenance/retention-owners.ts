@@ -10,6 +10,7 @@ import {
 } from '../../protocol/index.ts'
 import { atLeastOwnerAge, type UnattendedFinish } from '../../shared/retention.ts'
 import { byId, change, type Plan, read } from '../plan.ts'
+import { recordTypes } from './type-records.ts'
 
 export interface AgeColumns {
   readonly cancelled_ms: number | null
@@ -29,13 +30,14 @@ export const storedAges = (row: AgeColumns): OwnerAges => ({
   deadMs: row.dead_ms,
 })
 
-export function* recordOwners({ owners }: Request<'retention.record'>): Plan<Reply<'retention.record'>> {
+export function* recordOwners({ owners, types = [] }: Request<'retention.record'>): Plan<Reply<'retention.record'>> {
   const periods = { keep_ms: OWNER_RETENTION_MS, refresh_ms: OWNER_REFRESH_MS, active_ms: OWNER_ACTIVE_MS }
   const rows = owners.map(({ queue, type, ...ages }, index) => ({
     ...{ queue, type, ...ageColumns(ages), ...periods },
     prunes: Number(index === 0),
   }))
   yield* change('retention_owner_set', rows)
+  yield* recordTypes(types)
   return {}
 }
 

@@ -4,7 +4,7 @@
  */
 
 import type { Payload } from '../../../core/job.ts'
-import type { MovedJob } from '../../protocol/index.ts'
+import { type MovedJob, validationField } from '../../protocol/index.ts'
 import { buildHistory } from '../jobs/read.ts'
 import { type AttemptRow, type JobRow, readObject, readPayload, valueText, writeObject } from '../jobs/row.ts'
 import { groupBy, type Row } from '../plan.ts'
@@ -14,7 +14,14 @@ import { packed, type Reader, STEP_BITS, type Writer } from './tables.ts'
 
 type LogRow = Readonly<{ lease_epoch: number; number: number; line: string }>
 type StepRow = Readonly<{ number: number; at: number; head: string; value: Payload }>
-type SignalRow = Readonly<{ number: number; at: number; key: string; name: string | null; value: Payload | null }>
+type SignalRow = Readonly<{
+  number: number
+  at: number
+  key: string
+  name: string | null
+  value: Payload | null
+  is_validated?: number | null
+}>
 
 export interface History {
   readonly attempts: readonly AttemptRow[]
@@ -42,6 +49,9 @@ export const sqliteSteps = (seqs: readonly number[]): string =>
   FROM json_each('[${seqs.join()}]') AS job CROSS JOIN holdfast.job_step AS step
   WHERE step.seq > job.value << ${STEP_BITS} AND step.seq < (job.value + 1) << ${STEP_BITS} ORDER BY step.seq`
 
+const POSTGRES_SIGNALS = `job_signal
+  LEFT JOIN (SELECT *, 1 AS is_validated FROM holdfast.validated_signal) AS validated USING (job_seq, number)`
+
 /** Reads the history of a page of jobs, and returns the function that looks one up. */
 export async function readHistories(
   db: Reader,
@@ -55,7 +65,9 @@ export async function readHistories(
   const attempts = await bySeq<AttemptRow>(select('attempt', 'lease_epoch'))
   const logs = await bySeq<LogRow>(select('job_log', 'lease_epoch, number'))
   const steps = await bySeq<StepRow>(db.dialect === 'sqlite' ? sqliteSteps(seqs) : select('job_step', 'number'))
-  const signals = await bySeq<SignalRow>(select('job_signal', 'abs(number)'))
+  const signals = await bySeq<SignalRow>(
+    select(db.dialect === 'sqlite' ? 'job_signal' : POSTGRES_SIGNALS, 'abs(number)'),
+  )
   return (job) => {
     if (job.has_history === undefined) return fromArchiveColumns(job)
     return {
@@ -104,8 +116,16 @@ export function historyFields(job: HistoryOwner, { attempts, logs, steps, signal
   const replays = signals.flatMap(({ number, key }) => (number < 0 ? key.slice(REPLAY_KEY.length) : []))
   const received = signals.filter(({ number }) => number > 0)
   const count = job.signals ?? received.at(-1)?.number ?? 0
-  const pending = received.flatMap(({ number, at, name, value }) =>
-    name === null ? [] : { number, at, name: readSignalName(name), value: readPayload(value, id, 'value') },
+  const pending = received.flatMap(({ number, at, name, value, is_validated }) =>
+    name === null
+      ? []
+      : {
+          number,
+          at,
+          name: readSignalName(name),
+          value: readPayload(value, id, 'value'),
+          ...validationField(is_validated),
+        },
   )
   return {
     ...(history.length > 0 && { history }),
@@ -148,10 +168,15 @@ export function historyOf(job: MovedJob, isPostgres: boolean): History {
 
 /** A key only has to be in some row of its job, so the digests need not be next to their own signals. */
 function signalRows({ signals, replays = [], updatedAt }: MovedJob): readonly SignalRow[] {
-  const consumed = { at: updatedAt, name: null, value: null }
+  const consumed = { at: updatedAt, name: null, value: null, is_validated: null }
   const rows: SignalRow[] = replays.map((id, index) => ({ ...consumed, number: -1 - index, key: REPLAY_KEY + id }))
   if (signals === undefined) return rows
-  const pending = new Map(signals.pending.map((signal) => [signal.number, signal]))
+  const pending = new Map(
+    signals.pending.map(({ isValidated, ...signal }) => [
+      signal.number,
+      { ...signal, is_validated: isValidated ? 1 : null },
+    ]),
+  )
   for (let number = 1; number <= signals.count; number += 1) {
     const digest = signals.keyDigests[number - 1]
     const key = digest === undefined ? unnamedKey(number) : DIGEST_KEY + digest
@@ -165,7 +190,13 @@ export async function insertHistories(db: Writer, jobs: readonly { seq: number; 
     jobs.flatMap(({ seq, history }) => history[part].map((row) => ({ ...row, job_seq: seq })))
   await db.insert('attempt', rowsOf('attempts'))
   await db.insert('job_log', rowsOf('logs'))
-  await db.insert('job_signal', rowsOf('signals'))
+  const signals = rowsOf('signals')
+  await db.insert('job_signal', signals)
+  if (db.dialect === 'postgres')
+    await db.insert(
+      'validated_signal',
+      signals.filter((row) => row.is_validated === 1),
+    )
   const steps = jobs.flatMap(({ seq, history }) =>
     history.steps.map((step) => ({ ...step, job_seq: seq, seq: packed(seq, STEP_BITS, step.number) })),
   )

@@ -19,7 +19,7 @@ import {
   exportDependencies,
   importDependencies,
 } from './relations.ts'
-import { exportOwners, importOwners } from './retention-owners.ts'
+import { exportOwners, importOwners, importTypes } from './retention-owners.ts'
 import { exportStreams, importEvents, importStreams } from './streams.ts'
 import { type MoveAccess, type Reader, readMark, scan, type TableName, type Writer } from './tables.ts'
 
@@ -84,6 +84,7 @@ const IMPORTS: { readonly [Kind in MoveKind]: Import<MoveRecords[Kind]> } = {
   queue: importQueues,
   key: importKeys,
   retention: importOwners,
+  type: importTypes,
   job: importJobs,
   chunk: importChunks,
   dependency: importDependencies,

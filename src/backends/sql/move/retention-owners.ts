@@ -1,4 +1,4 @@
-/** Exports and imports the ages that workers have recorded for their job types. */
+/** Exports and imports what workers have recorded for their job types. */
 import { batchesOf } from '../../../core/values/chunks.ts'
 import { MOVE_PAGE } from '../../mover.ts'
 import type { MoveRecords } from '../../protocol/index.ts'
@@ -23,4 +23,17 @@ export async function importOwners(db: Writer, records: readonly MoveRecords['re
     const rows = owners.map((owner) => ({ queue, type: owner.type, expires_at: owner.expiresAt, ...ageColumns(owner) }))
     for (const batch of batchesOf(rows, MOVE_PAGE.records)) await db.insert('retention_owner', batch)
   }
+}
+
+export async function importTypes(db: Writer, records: readonly MoveRecords['type'][]): Promise<void> {
+  // A worker may have been started on the target too early.
+  for (const { queue, type } of records)
+    await db.query('DELETE FROM holdfast.type_record WHERE namespace_id = :ns AND queue = ? AND type = ?', [
+      queue,
+      type,
+    ])
+  await db.insert(
+    'type_record',
+    records.map(({ expiresAt, ...record }) => ({ ...record, expires_at: expiresAt })),
+  )
 }

@@ -170,12 +170,12 @@ class Inbox {
   add(delivery: Delivery): Row | 'duplicate' | 'full' {
     if (this.has(delivery)) return 'duplicate'
     if (this.waiting >= SIGNALS_MAX || this.bytes >= SIGNAL_BYTES_MAX) return 'full'
-    const { key, name, value } = delivery
+    const { key, name, value, isValidated } = delivery
     this.keys.add(key)
     this.waiting += 1
     this.bytes += Buffer.byteLength(value)
     this.lastNumber += 1
-    return { number: this.lastNumber, key, name, value }
+    return { number: this.lastNumber, key, name, value, is_validated: isValidated ? 1 : null }
   }
 }
 
@@ -188,7 +188,7 @@ export function* wake(ids: readonly JobId[]): Plan<void> {
   const rows = suspended.map(({ seq, signals }): Row => {
     const number = signals + 1
     // `wakes` is 0, because the promotion that follows queues the job.
-    return { seq, number, key: unnamedKey(number), name: '', value: '', wakes: 0 }
+    return { seq, number, key: unnamedKey(number), name: '', value: '', is_validated: null, wakes: 0 }
   })
   yield* defer(write('signal_add', rows))
 }

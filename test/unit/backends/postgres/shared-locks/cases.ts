@@ -205,6 +205,14 @@ const ACK_CASES: Variants<'job.ackAndClaim'> = {
     async (job, s) => ({ ...release(job), yieldTo: [await s.add(SEQUENCE)] }) as Ack,
     (s) => s.running(SEQUENCE),
   ),
+  'release with keys under rates': under(
+    { rate: RATE, ratePerKey: RATE },
+    ack(
+      (job) => ({ ...release(job), yieldTo: [], keys: SEQUENCE }) as Ack,
+      (s) => s.running(KEYED),
+    ),
+  ),
+  'complete with metadata': ack((job) => ({ ...complete(job), metadata: '{}' })),
   'complete an entity message': ack(writesEntity, withSuccessor(SEQUENCE)),
 }
 
@@ -406,6 +414,7 @@ export const CASES: { readonly [T in MessageType]: Variants<T> } = {
   'worker.heartbeat': { first: heartbeat, later: repeated('worker.heartbeat', heartbeat) },
   'retention.record': only(({ queue }) => ({
     owners: [{ queue, type: 'task', cancelledMs: 1, isCancelledSet: true, deadMs: 1 }],
+    types: [{ queue, type: 'task', facts: '{}' }],
   })),
   'clock.mark': only(() => ({ repaired: null })),
   'clock.repair': only(async (s) => {
@@ -501,6 +510,7 @@ export const CASES: { readonly [T in MessageType]: Variants<T> } = {
   'limit.list': only(() => ({ id: null, limit: 10 })),
   'schedule.list': only(() => ({ due: true, after: null, limit: 10 })),
   'worker.list': only(() => ({ forgetAfterMs: PERIOD_MS, limit: 10 })),
+  'type.list': only(() => ({})),
   'worker.members': only(() => ({ since: 0 })),
   'backlog.record': only(({ queue }) => ({ backlogs: [{ queue, ready: 1, isCapped: false }] })),
   'backlog.history': only(() => ({ everyMs: 60_000, intervals: 5 })),
