@@ -9,7 +9,8 @@ import { parseKey } from './queue-policy.ts'
 export interface ConcurrencyKeyContract<Input> {
   /**
    * Returns the concurrency key for an input, such as its tenant id, or null for no key. It is called at enqueue,
-   * before the input is validated. Any other result, including undefined, rejects the enqueue.
+   * before the input is validated. Any other result, including undefined, rejects the enqueue. The worker calls it for a
+   * job that was enqueued by name.
    */
   readonly concurrencyKey?: ((input: Input) => string | null) | Unset
 }

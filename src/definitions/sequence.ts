@@ -10,6 +10,10 @@ export interface SequenceContract<Input> {
    * Returns the sequence key for an input, such as its account id, or null for no sequence. Jobs with the same queue
    * and key run one at a time, in enqueue order. It is called at enqueue, before the input is validated. It cannot be
    * combined with `topic`, `debounce`, `after` or the `concurrency` option of `invokeMany`.
+   *
+   * A job that is enqueued by name joins its sequence when a worker first claims it, so a later job that came with its
+   * definition can start before it. A sub-job, a child, a debounced job, a job in a topic and a job with stored steps or
+   * signals do not join later.
    */
   readonly sequence?: ((input: Input) => DeduplicationKey | null) | Unset
   /**

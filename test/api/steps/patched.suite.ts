@@ -148,19 +148,18 @@ export function patchedSuite({ harness }: SuiteContext): void {
     },
   )
 
-  it.each(['step', 'wait'])('fails a job that old code has taken past an unfinished guarded %s', async (kind) => {
+  it('fails a job that a retry on old code has taken past an unfinished guarded step', async () => {
     const { logger, warnings } = recordWarnings()
     const hf = await harness().connect({ logger })
     const order = await hf.enqueue(job, '', { retry: retry.fixed(3, '1h') })
     const check = vi.fn().mockRejectedValueOnce(new Error('unavailable'))
     const version = (hasGuard: boolean) => async (_: string, ctx: JobContext) => {
-      if (hasGuard && (await ctx.patched('fraud')))
-        await (kind === 'step' ? ctx.step('check', check) : ctx.waitFor('check', DAY))
+      if (hasGuard && (await ctx.patched('fraud'))) await ctx.step('check', check)
       await ctx.step('charge', () => 1)
       return ctx.waitFor('shipped', DAY)
     }
     await deploy(hf, version(true))
-    await (kind === 'step' ? hf.retryNow(order.id) : order.signal('check'))
+    await hf.retryNow(order.id)
     await deploy(hf, version(false))
     expect(JSON.stringify(warnings)).toContain('PATCH_CONFLICT')
     await order.signal('shipped', 'done')

@@ -99,16 +99,16 @@ export function definitionDefaultsSuite({ harness }: SuiteContext): void {
       expect(withCode('DEDUPLICATION_KEY_MISSING')).toMatchObject([{ job_id: id, option }])
     })
 
-    it('warns about a job without the concurrency key that it would have given the job', async () => {
-      const { logger, withCode } = captureWarnings()
-      const hf = await harness().connect({ logger })
+    it('supplies the concurrency key, unless the enqueue has turned it off', async () => {
+      const hf = await harness().connect()
       const task = defineJob<string | null>('task', { concurrencyKey: (tenant) => tenant })
-      await hf.enqueue(task, 'acme')
-      await hf.enqueue(task, null)
-      await hf.enqueue(task, 'acme', { concurrencyKey: null })
-      const { id } = await hf.enqueue('task', 'acme')
+      const jobs = [
+        await hf.enqueue(task, null),
+        await hf.enqueue(task, 'acme', { concurrencyKey: null }),
+        await hf.enqueue('task', 'acme'),
+      ]
       await hf.runUntilEmpty({ handlers: [handle(task, () => {})] })
-      expect(withCode('CONCURRENCY_KEY_MISSING')).toMatchObject([{ job_id: id }])
+      expect(await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.concurrencyKey))).toEqual([null, null, 'acme'])
     })
   })
 }

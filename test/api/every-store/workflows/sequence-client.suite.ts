@@ -93,14 +93,11 @@ function enqueueTests({ harness, capabilities }: SuiteContext): void {
     expect(await runEntries(hf)).toEqual(['a1'])
   })
 
-  it('warns of a job that lacks the key of its definition, unless the enqueue turned it off', async () => {
-    const { logger, withCode } = captureWarnings()
-    const hf = await harness().connect({ logger })
-    await hf.enqueue(entry, 'a1')
-    await hf.enqueue(entry, 'a2', { sequence: null })
-    const { id } = await hf.enqueue('entry', 'a3')
+  it('gives a job the key of its definition, unless the enqueue turned it off', async () => {
+    const hf = await harness().connect()
+    const jobs = [await hf.enqueue(entry, 'a1'), await hf.enqueue(entry, 'a2', { sequence: null }), await hf.enqueue('entry', 'a3')]
     await runEntries(hf)
-    expect(withCode('SEQUENCE_KEY_MISSING')).toMatchObject([{ job_id: id }])
+    expect(await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.sequence))).toEqual(['a', undefined, 'a'])
   })
 
   it.each(['update', 'replay'] as const)('warns that %s keeps the key for a new input', async (method) => {

@@ -27,8 +27,8 @@ const normalized = (sql: string): string => (sql.replace(/--.*|"/g, '').match(/\
 
 // A store gets new routines only with a migration. If a digest changes after its version was released, add a migration.
 test.each([
-  { name: 'PostgreSQL', dialect: postgres, version: 46, digest: '8319c4827156' },
-  { name: 'SQLite', dialect: sqlite, version: 30, digest: '9576ce749426' },
+  { name: 'PostgreSQL', dialect: postgres, version: 47, digest: '8319c4827156' },
+  { name: 'SQLite', dialect: sqlite, version: 31, digest: '9576ce749426' },
 ])('the routines of $name change only together with a migration', ({ dialect, version, digest }) => {
   const { migrations, routines } = dialect.readSchemaFiles()
   expect(lastVersion(migrations)).toBe(version)
