@@ -35,15 +35,15 @@ local function refund_keys(policy, ids, claimed_at)
   return refunded
 end
 
+-- Returns the states of the keys that it has saved.
 local function apply(ids, claimed_at)
   local policy = key_policy.read()
   local refunded = policy.has_state and refund_keys(policy, ids, claimed_at) or {}
   refund_queue(policy, #ids, claimed_at)
   key_store.save_keys(policy, refunded)
-  -- Saving drops a pause that has ended, so such a key must also leave the list of keys with an override or a pause.
-  bulk.write('ZREM', Key.key_settings, key_store.members_without_settings(refunded))
   -- A refund can unblock a key, so update the order in which claims visit the keys.
   key_store.reorder_keys(policy, refunded)
+  return refunded
 end
 
 return { apply = apply }

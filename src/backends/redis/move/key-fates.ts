@@ -26,6 +26,7 @@ export const KEY_FATES = {
   local: [
     'keyspace', 'provisional_keyspace', 'queues', 'effect_queues', 'wake', 'wake_interrupt', 'clock_mark',
     'workers', 'heartbeats', 'members', 'member_changes', 'member_expiry', 'task_locks', 'task_lock_expiry',
-    'series', 'series_names', 'closed', 'move_version', 'move_mark', 'move_slots', 'owner_queues', 'type_records',
+    'series', 'series_names', 'closed', 'move_version', 'move_mark', 'move_slots', 'owner_queues',
+    'type_records', 'type_expiry',
   ],
 } as const satisfies Record<string, readonly (keyof typeof Key)[]>

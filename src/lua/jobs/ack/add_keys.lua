@@ -35,8 +35,8 @@ local function join(id, key, number)
   return last ~= nil
 end
 
--- `ack.keys` has three lines: the new options as JSON, the concurrency key and the sequence key. Returns whether the job
--- is now blocked behind another job.
+-- `ack.keys` has three lines: the new options as JSON, the concurrency key and the sequence key. Returns whether the
+-- job is now blocked behind another job.
 local function apply(queue, ack, header)
   local id = ack.id
   local json, concurrency_key, sequence_key = string.match(ack.keys, '^([^\n]*)\n([^\n]*)\n(.*)$')

@@ -1,7 +1,7 @@
 -- Recovers jobs whose worker stopped renewing their leases. The reaper calls this script twice: first to list the
 -- expired leases, and then to apply its decision about each job, such as to queue it again.
 --
---! keys: JOB_KEYS
+--! keys: JOB_KEYS key_order key_state key_expiry
 --! args:
 --!   page            the most expired leases to return, and optionally a space and the number to skip first
 --!   decision_count  the number of decisions

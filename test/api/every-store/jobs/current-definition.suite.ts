@@ -16,7 +16,6 @@ const range = (length: number): number[] => Array.from({ length }, (_, index) =>
 export function timeoutSuite({ harness }: SuiteContext): void {
   const version = (timeout?: Duration) => defineJob('export', { timeout, retry: retry.none() })
   const hang = (_: unknown, { signal }: { signal: AbortSignal }) => once(signal, 'abort').then(() => signal.throwIfAborted())
-  /** Outlasts a timeout of 1 ms, because timers fire in order. */
   const work = (_: unknown, { signal }: { signal: AbortSignal }) =>
     once(AbortSignal.timeout(5), 'abort').then(() => signal.throwIfAborted())
 
@@ -30,10 +29,10 @@ export function timeoutSuite({ harness }: SuiteContext): void {
       await hf.runUntilEmpty({ handlers: [handle(version(1), hang)] })
       const metadata = { note: '"}\\', nested: { metadata: {} } }
       const backlog = await hf.enqueue(version(1), null, { metadata })
-      const own = await hf.enqueue(version(1), null, { timeout: 1 })
+      const own = await hf.enqueue(version(1), 'hang', { timeout: 1 })
       expect(await hf.get(backlog.id)).toMatchObject({ timeoutMs: 1 })
       await hf.redrive({ type: 'export' })
-      await hf.runUntilEmpty({ handlers: [handle(version(timeout), work)] })
+      await hf.runUntilEmpty({ handlers: [handle(version(timeout), (input, ctx) => (input === 'hang' ? hang : work)(input, ctx))] })
       await hf.result(dead.id)
       expect(await hf.get(backlog.id)).toMatchObject({ state: 'completed', timeoutMs, metadata })
       expect((await hf.explain(backlog.id)).timeoutMs ?? null).toBe(timeoutMs)

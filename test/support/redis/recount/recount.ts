@@ -111,7 +111,7 @@ export function recount(stored: Dump, namespace: string): readonly string[] {
     if (name.startsWith(`hf:{${namespace}}:`)) {
       if (column.type === 'zset' && name === `hf:{${namespace}}:lanes`) registry = column.scores
       else if (
-        !/:(keyspace(:lock|:provisional)?|wake:[^:]*|nudge:[^:]*|workers|beats|members|member_changes|member_expiry|named_limit(s|:.*)|retention:meta|types:meta|task_locks|task_lock_expiry|clock|shortened_history|refused_bytes|recheck_position|walk_position|series_names|series:backlog:\d+|series:\d+:\d+|topics|linked|effect_queues|streams|schedule[a-z_]*)$/.test(
+        !/:(keyspace(:lock|:provisional)?|wake:[^:]*|nudge:[^:]*|workers|beats|members|member_changes|member_expiry|named_limit(s|:.*)|retention:meta|types:(meta|expiry)|task_locks|task_lock_expiry|clock|shortened_history|refused_bytes|recheck_position|walk_position|series_names|series:backlog:\d+|series:\d+:\d+|topics|linked|effect_queues|streams|schedule[a-z_]*)$/.test(
           name,
         )
       )

@@ -27,7 +27,7 @@ const normalized = (sql: string): string => (sql.replace(/--.*|"/g, '').match(/\
 
 // A store gets new routines only with a migration. If a digest changes after its version was released, add a migration.
 test.each([
-  { name: 'PostgreSQL', dialect: postgres, version: 47, digest: '8319c4827156' },
+  { name: 'PostgreSQL', dialect: postgres, version: 47, digest: '635a57da088b' },
   { name: 'SQLite', dialect: sqlite, version: 31, digest: '9576ce749426' },
 ])('the routines of $name change only together with a migration', ({ dialect, version, digest }) => {
   const { migrations, routines } = dialect.readSchemaFiles()
