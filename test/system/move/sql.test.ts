@@ -213,7 +213,7 @@ describe.each(['sqlite', 'postgres'] as const)('%s', (dialect) => {
       failure,
       ...(index === 10 && { omittedBefore: 7 }),
     }))
-    const pending = [{ number: 2, at: 5, name: 'note', value: new Uint8Array([0, 255]) }]
+    const pending = [{ number: 2, at: 5, name: 'note', value: new Uint8Array([0, 255]), isValidated: true as const }]
     const signals = { count: 3, pending, keyDigests: [createHash('sha1').update(':seen').digest('hex')] }
     const job = jobOf(1, {
       ...(state === 'dlq' && FINISHED),
