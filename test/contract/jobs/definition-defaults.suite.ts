@@ -108,7 +108,11 @@ export function definitionDefaultsSuite({ harness }: SuiteContext): void {
         await hf.enqueue('task', 'acme'),
       ]
       await hf.runUntilEmpty({ handlers: [handle(task, () => {})] })
-      expect(await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.concurrencyKey))).toEqual([null, null, 'acme'])
+      expect(await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.concurrencyKey))).toEqual([
+        null,
+        null,
+        'acme',
+      ])
     })
   })
 }

@@ -20,7 +20,15 @@ afterEach(() => stage.clear())
 /** A row of these tables belongs to a whole queue, so only the queues named `frozen-…` get such locks. */
 const QUEUE_TABLES = ['queue_policy', 'enqueue_limiter', 'throttle', 'key_state', 'start_log', 'topic']
 /** These tables have rows only for a moment, only next to an earlier release, or only for rare features. */
-const OFTEN_EMPTY = ['batch_lease', 'deduplication_deferred', 'key_hint', 'sequence_deferred', 'type_record', 'unknown_type', 'validated_signal']
+const OFTEN_EMPTY = [
+  'batch_lease',
+  'deduplication_deferred',
+  'key_hint',
+  'sequence_deferred',
+  'type_record',
+  'unknown_type',
+  'validated_signal',
+]
 const QUEUES = ['default', 'limited', 'fair', 'frozen-limited', 'frozen-fair']
 const TOPICS = { orders: { partitions: 4 }, 'frozen-orders': { partitions: 2 } }
 

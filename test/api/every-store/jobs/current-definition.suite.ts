@@ -15,7 +15,8 @@ const range = (length: number): number[] => Array.from({ length }, (_, index) =>
 
 export function timeoutSuite({ harness }: SuiteContext): void {
   const version = (timeout?: Duration) => defineJob('export', { timeout, retry: retry.none() })
-  const hang = (_: unknown, { signal }: { signal: AbortSignal }) => once(signal, 'abort').then(() => signal.throwIfAborted())
+  const hang = (_: unknown, { signal }: { signal: AbortSignal }) =>
+    once(signal, 'abort').then(() => signal.throwIfAborted())
   const work = (_: unknown, { signal }: { signal: AbortSignal }) =>
     once(AbortSignal.timeout(5), 'abort').then(() => signal.throwIfAborted())
 
@@ -32,7 +33,9 @@ export function timeoutSuite({ harness }: SuiteContext): void {
       const own = await hf.enqueue(version(1), 'hang', { timeout: 1 })
       expect(await hf.get(backlog.id)).toMatchObject({ timeoutMs: 1 })
       await hf.redrive({ type: 'export' })
-      await hf.runUntilEmpty({ handlers: [handle(version(timeout), (input, ctx) => (input === 'hang' ? hang : work)(input, ctx))] })
+      await hf.runUntilEmpty({
+        handlers: [handle(version(timeout), (input, ctx) => (input === 'hang' ? hang : work)(input, ctx))],
+      })
       await hf.result(dead.id)
       expect(await hf.get(backlog.id)).toMatchObject({ state: 'completed', timeoutMs, metadata })
       expect((await hf.explain(backlog.id)).timeoutMs ?? null).toBe(timeoutMs)
@@ -48,7 +51,10 @@ export function timeoutSuite({ harness }: SuiteContext): void {
       const { jobs: all } = await hf.list({ type: 'export' })
       expect(all).toMatchObject(range(3).map(() => ({ state: 'dlq', timeoutMs: 1, metadata: null })))
       const replays = await Promise.all(jobs.map(({ id }) => hf.replay(id)))
-      expect(await Promise.all(replays.map(({ id }) => hf.get(id)))).toMatchObject([{ timeoutMs: 3_600_000 }, { timeoutMs: null }])
+      expect(await Promise.all(replays.map(({ id }) => hf.get(id)))).toMatchObject([
+        { timeoutMs: 3_600_000 },
+        { timeoutMs: null },
+      ])
     })
   })
 }
@@ -74,16 +80,19 @@ export function typeRecordsSuite({ harness }: SuiteContext): void {
       expect(refunds.toSorted()).toEqual(['cancelled', 'late'])
     })
 
-    it.each(['a worker without it', '30 days'])('a plain value is refused until the codec ends with %s', async (end) => {
-      const handlers = [handle(order, () => {})]
-      await (await harness().connect(keyed(1))).runUntilEmpty({ handlers })
-      const hf = await harness().connect()
-      await expect(plainValues(hf).checkNewJob(order)).rejects.toThrow('has a codec')
-      await plainValues(hf).checkNewJob({ queue: 'other', type: order.type })
-      if (end === '30 days') await harness().advance(30 * 86_400_000 + 1)
-      else await hf.runUntilEmpty({ handlers: [handle(defineJob(order.type), () => {})] })
-      await plainValues(hf).checkNewJob(order)
-    })
+    it.each(['a worker without it', '30 days'])(
+      'a plain value is refused until the codec ends with %s',
+      async (end) => {
+        const handlers = [handle(order, () => {})]
+        await (await harness().connect(keyed(1))).runUntilEmpty({ handlers })
+        const hf = await harness().connect()
+        await expect(plainValues(hf).checkNewJob(order)).rejects.toThrow('has a codec')
+        await plainValues(hf).checkNewJob({ queue: 'other', type: order.type })
+        if (end === '30 days') await harness().advance(30 * 86_400_000 + 1)
+        else await hf.runUntilEmpty({ handlers: [handle(defineJob(order.type), () => {})] })
+        await plainValues(hf).checkNewJob(order)
+      },
+    )
   })
 }
 

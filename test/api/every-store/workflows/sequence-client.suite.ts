@@ -95,7 +95,11 @@ function enqueueTests({ harness, capabilities }: SuiteContext): void {
 
   it('gives a job the key of its definition, unless the enqueue turned it off', async () => {
     const hf = await harness().connect()
-    const jobs = [await hf.enqueue(entry, 'a1'), await hf.enqueue(entry, 'a2', { sequence: null }), await hf.enqueue('entry', 'a3')]
+    const jobs = [
+      await hf.enqueue(entry, 'a1'),
+      await hf.enqueue(entry, 'a2', { sequence: null }),
+      await hf.enqueue('entry', 'a3'),
+    ]
     await runEntries(hf)
     expect(await Promise.all(jobs.map(async ({ id }) => (await hf.get(id))?.sequence))).toEqual(['a', undefined, 'a'])
   })
