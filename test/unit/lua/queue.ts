@@ -414,7 +414,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     queue_finished: ['dlq', 0, 100],
     owner_queues: [60_000, 10, QUEUE],
     owner_record: [60_000, 1_000, '5 1  t'],
-    type_list: [],
+    type_list: [0, 10],
     type_record: [60_000, 'q/t', '{}', 'q/u', ''],
     queue_forget: [QUEUE, 0],
     queue_front: [16, 'a', 't'],
