@@ -2,7 +2,7 @@
  * Deploys the second version of an application beside the first, scales it to zero, rolls it back and deploys it again.
  * The versions differ in a guard, an input, a signal, an event, a timeout and a hook. Only the effects are judged.
  */
-// Guarantees: J11, M12, M22
+// Guarantees: J11, M12, M23
 import { defineEvent, defineJob, type HookInput, handle, retry, type Worker } from 'holdfast'
 import { expect, test } from 'vitest'
 import { z } from 'zod'

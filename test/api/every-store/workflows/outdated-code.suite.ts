@@ -92,7 +92,7 @@ export function outdatedCodeSuite({ harness }: SuiteContext): void {
     expect(await job.result()).toBe('done')
   })
 
-  // Guarantees: M22.
+  // Guarantees: M23.
   it("leaves a signal and an event that the sender's schema has accepted to a worker that accepts them", async () => {
     const hf = await harness().connect()
     const [review, waiter] = [await hf.enqueue(OLD.job, null), await hf.enqueue(order, 'a')]
@@ -105,7 +105,7 @@ export function outdatedCodeSuite({ harness }: SuiteContext): void {
     expect(await runSideBySide(hf, jobs, old, [...NEW.handlers, newEventWait])).toEqual(['later', 'drone', 'drone'])
   })
 
-  // Guarantees: M22.
+  // Guarantees: M23.
   it.each(['before', 'after'])('keeps a rejected signal that arrives %s the dead letter', async (when) => {
     const hf = await harness().connect()
     const { id } = await hf.enqueue(OLD.job, null)
