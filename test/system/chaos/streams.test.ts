@@ -40,6 +40,17 @@ for (const [store, make] of storesToRun(CHAOS_STORES)) {
   it(title, () => staged(make), TEST_TIMEOUT_MS + 10 * EVENTS)
 }
 
+it('the ledger allows a late start under an old lease only if that lease is then lost', () => {
+  const about = { log: [['p1-0']], groups: ['billing'], survivors: new Set([100, 200]), customers: 1 }
+  const handled = (epoch: number, pid: number) =>
+    `start billing 0 ${epoch} ${pid} 1 1=p1-0\nend billing 0 ${epoch} ${pid} 1\n`
+  const ledger = `${handled(2, 200)}acked billing 0 2 200 1\n${handled(1, 100)}`
+  expect(judge(`${ledger}lost billing 0 0 100`, about).faults).toEqual([])
+  expect(judge(`${ledger}lost billing 0 0 200`, about).faults).toEqual([
+    'billing 0: 1 ran twice, though 100 had the older lease and did not lose it',
+  ])
+})
+
 async function staged(make: () => Promise<ChaosStore>): Promise<void> {
   const chaosStore = await make()
   const folder = await ServerFolder.make('streams')
@@ -108,9 +119,11 @@ async function play(
   const survivors = new Set(crew.map(({ child }) => child.pid))
   const log = await readLog(stream, PARTITIONS)
   const about = { log, groups: Object.keys(GROUPS), survivors, customers: CUSTOMERS }
-  const { faults, repeats, twice } = judge(readFileSync(ledger, 'utf8'), about)
+  const read = () => judge(readFileSync(ledger, 'utf8'), about)
+  // A consumer that was frozen until now records its lost partitions only after its next renewal.
+  await expectEventually(() => read().faults.slice(0, 20).join('\n')).toBe('')
+  const { repeats, twice } = read()
   console.log(`${kills} kills, ${freezes} freezes, ${repeats} repeated batches, ${twice} events published twice`)
-  expect(faults.slice(0, 20)).toEqual([])
   expect(log.flat().length - twice).toBe(EVENTS)
   expect((await chaosStore.miscounts(NAMESPACE)).slice(0, 20)).toEqual([])
   await hf.close()

@@ -51,8 +51,13 @@ interface Run {
 
 interface Repeat {
   readonly offset: number
-  /** The pid of the process that had already handled the event successfully. */
-  readonly former: number
+  /** The pid of the process that must have died or lost the partition, for the repeat to be allowed. */
+  readonly loser: number
+}
+
+interface Holder {
+  readonly epoch: number
+  readonly pid: number
 }
 
 /** The history of one group in one partition, built from the ledger line by line. */
@@ -60,7 +65,7 @@ class History {
   readonly faults: string[] = []
   readonly repeats: Repeat[] = []
   readonly #events: readonly string[]
-  readonly #endedBy: number[] = []
+  readonly #endedBy: Holder[] = []
   readonly #lostBy = new Set<number>()
   /** The latest run for each epoch and process. */
   readonly #runs = new Map<string, Run>()
@@ -89,12 +94,13 @@ class History {
     if (!isNext && !isRetry) this.faults.push(`${first} began after ${before.last} under the same lease ${epoch}`)
     this.#runs.set(`${epoch} ${pid}`, run)
     const former = this.#endedBy[first]
-    if (former !== undefined) this.repeats.push({ offset: first, former })
+    // The older lease is the one that was lost. After such a freeze, it belongs to the process that starts last.
+    if (former !== undefined) this.repeats.push({ offset: first, loser: epoch < former.epoch ? pid : former.pid })
   }
 
   end(epoch: number, pid: number, last: number): void {
     const { first = last } = this.#runs.get(`${epoch} ${pid}`) ?? {}
-    for (let offset = first; offset <= last; offset += 1) this.#endedBy[offset] = pid
+    for (let offset = first; offset <= last; offset += 1) this.#endedBy[offset] = { epoch, pid }
     this.#ended = Math.max(this.#ended, last)
   }
 
@@ -112,9 +118,9 @@ class History {
 
   close(survivors: ReadonlySet<number>): void {
     if (this.#ended !== this.#events.length) this.faults.push(`${this.#ended} of ${this.#events.length} were handled`)
-    for (const { offset, former } of this.repeats)
-      if (survivors.has(former) && !this.#lostBy.has(former))
-        this.faults.push(`${offset} began again, though ${former} had ended it and lost no lease`)
+    for (const { offset, loser } of this.repeats)
+      if (survivors.has(loser) && !this.#lostBy.has(loser))
+        this.faults.push(`${offset} ran twice, though ${loser} had the older lease and did not lose it`)
   }
 }
 
