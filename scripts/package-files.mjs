@@ -26,7 +26,7 @@ export function ignoreUnreachableFiles(root, { exports, bin }) {
   for (const file of reachable) for (const path of referencesOf(file).filter(existsSync)) reachable.add(path)
   for (const entry of readdirSync(join(root, 'dist'), { recursive: true, withFileTypes: true })) {
     const { parentPath, name } = entry
-    if (!entry.isFile() || reachable.has(join(parentPath, name.replace(/\.map$/, '')))) continue
+    if (!entry.isFile() || reachable.has(join(parentPath, name))) continue
     // Each folder has its own list, because npm tests every rule of a list against every file below it.
     appendFileSync(join(parentPath, '.npmignore'), `/${name}\n`)
   }

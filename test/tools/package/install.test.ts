@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { delimiter, dirname, join, posix } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -25,6 +25,7 @@ const OLD_COMPILER = ['typescript@5.9', '@types/node@20']
 
 interface Packed {
   readonly filename: string
+  readonly unpackedSize: number
   readonly files: readonly { readonly path: string }[]
 }
 
@@ -62,24 +63,19 @@ it('packs every module of the CommonJS copy', () => {
   expect(packedPaths(new RegExp(`^${directory}/`)).sort()).toEqual(built.map((name) => `${directory}/${name}`).sort())
 })
 
-it('packs every source file that a source map names', () => {
-  const sources = packedPaths(/\.js\.map$/).flatMap((path) => {
-    const map = JSON.parse(readFileSync(join(ROOT, path), 'utf8')) as { readonly sources: readonly string[] }
-    return map.sources.map((source) => posix.join(path, '..', source))
-  })
-  const paths = new Set(packedPaths(/\.ts$/))
-  expect(sources).toContain('src/client/client.ts')
-  expect(sources.filter((source) => !paths.has(source))).toEqual([])
+it('unpacks to at most 16 MB, without TypeScript sources and source maps', () => {
+  expect(packedPaths(/^(src|workers)\/|\.map$/)).toEqual([])
+  expect(packed.unpackedSize).toBeLessThanOrEqual(16_000_000)
 })
 
 it.each([
-  ['JavaScript', 'src/definitions/job-definition.ts', 'parseJobType(type)'],
-  ['SQL', 'src/backends/postgres/jobs/claim/claim.sql', '\n-- name: job_claim'],
-  ['Lua', 'src/lua/jobs/enqueue/job_add.lua', "\nlocal time = redis.call('TIME')"],
-])('packs %s that can be searched, in the source and in both builds', (_, source, text) => {
+  ['JavaScript', 'parseJobType(type)'],
+  ['SQL', '\n-- name: job_claim'],
+  ['Lua', "\nlocal time = redis.call('TIME')"],
+])('packs %s that can be searched, in both builds', (_, text) => {
   const filesWithText = (paths: readonly string[]): string[] =>
     paths.filter((path) => readFileSync(join(ROOT, path), 'utf8').includes(text))
-  for (const pattern of [new RegExp(`^${source}$`), /^dist\/.*\.js$/, /^dist\/.*\.cjs$/])
+  for (const pattern of [/^dist\/.*\.js$/, /^dist\/.*\.cjs$/])
     expect(filesWithText(packedPaths(pattern)), String(pattern)).not.toEqual([])
 })
 
@@ -127,14 +123,10 @@ describe.each(NODES)('installed by %s', (node) => {
     ).toEqual([])
   })
 
-  it('names functions in stack traces, and their TypeScript lines with source maps', async () => {
+  it('names functions in stack traces', async () => {
     const source = `import('holdfast').then(({ defineJob }) => defineJob('')).catch(({ stack }) => console.log(stack))`
-    const trace = async (...flags: string[]): Promise<string> =>
-      (await run(node, [...flags, '-e', source], { cwd: project, env: environment(node) })).stdout
-    expect(await trace()).toMatch(/at parseJobType .*\n +at defineJob /)
-    const file = 'src/definitions/job-definition.ts'
-    const line = readFileSync(join(ROOT, file), 'utf8').split('\n').indexOf('  parseJobType(type)') + 1
-    expect(await trace('--enable-source-maps')).toMatch(new RegExp(`at defineJob .*/holdfast/${file}:${line}:`))
+    const { stdout } = await run(node, ['-e', source], { cwd: project, env: environment(node) })
+    expect(stdout).toMatch(/at parseJobType .*\n +at defineJob /)
   })
 
   it('runs the demo, whose threads load their modules by path', async () => {
