@@ -30,6 +30,12 @@ export const isIn = (file: string, folders: readonly string[]): boolean =>
 export const runsSuites = (file: string): boolean => file.endsWith('/suites.test.ts')
 
 const EVERY_STORE = ['contract', 'api/every-store']
+/** A Cluster runs the same scripts as Redis, so CI omits it for the suites that do not cross queues. */
+const WITHIN_ONE_QUEUE = [
+  ...['encryption', 'live-output', 'machines', 'sequences', 'steps', 'worker'].map((name) => `contract/${name}`),
+  'api/every-store/values',
+  'api/every-store/worker',
+]
 /** The fixed server of all other API suites is Redis. */
 const ON_POSTGRES = [
   'api/blobs',
@@ -43,6 +49,7 @@ const ON_POSTGRES = [
 
 /** Returns the stores on which CI runs a suite. */
 export function storesOf(file: string): readonly StoreName[] {
+  if (isIn(file, WITHIN_ONE_QUEUE)) return STORES.filter((store) => store !== 'redis-cluster')
   if (isIn(file, EVERY_STORE)) return STORES
   return ['memory', isIn(file, ON_POSTGRES) ? 'postgres' : 'redis']
 }

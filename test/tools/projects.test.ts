@@ -52,6 +52,7 @@ it('the test sets together run each file once, and each conformance file once on
 it.each([
   ['contract/jobs', STORES],
   ['api/every-store/jobs', STORES],
+  ['contract/steps', ['memory', 'sqlite', 'postgres', 'redis']],
   ['api/steps', ['memory', 'redis']],
   ['api/machines', ['memory', 'postgres']],
 ])('CI runs the suites of %s on %j', (folder, stores) => {

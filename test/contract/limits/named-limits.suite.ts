@@ -9,7 +9,6 @@ import { HOUR } from '../../support/keys.ts'
 import { seeds } from '../../support/seeds.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
-import { takeAfterWorkTests } from './take-after-work.suite.ts'
 
 const api = defineLimit('api', [{ limit: 10, per: '1h' }])
 const call = defineJob('call')
@@ -18,7 +17,6 @@ const TIMED_OUT = { code: 'LIMIT_TIMEOUT' }
 
 export function namedLimitsSuite(context: SuiteContext): void {
   describe('named limits', () => clientTests(context))
-  describe('a take after other work', () => takeAfterWorkTests(context))
   describe('the rules of named limits', () => ruleTests(context))
 }
 

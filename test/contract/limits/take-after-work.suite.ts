@@ -13,7 +13,7 @@ const JOBS = [defineJob('plain'), defineJob('flow', { workflow: true })]
 const SHAPES = ['catches', 'replaces the error', 'catches in a step', 'goes on to a step']
 const PLACES = ['inline', 'thread', 'process'] as const
 
-export function takeAfterWorkTests({ harness }: SuiteContext): void {
+export function takeAfterWorkSuite({ harness }: SuiteContext): void {
   /** Runs each shape as a plain job and as a workflow, while the limit is paused. */
   async function start(where: (typeof PLACES)[number], shapes: readonly string[], pause: string, jobs = JOBS) {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-takes-'))
