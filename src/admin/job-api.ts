@@ -49,6 +49,7 @@ export type JobRow = Pick<
   | 'label'
   | 'waitingFor'
   | 'replayed'
+  | 'cancelled'
 > & {
   /** The job's distinct keys, shortened. Absent if it has none. */
   readonly keys?: readonly string[]

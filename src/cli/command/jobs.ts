@@ -70,8 +70,8 @@ export const dlqCommand: Command = {
     ...CONDITION_FLAGS,
     ...INPUT_FLAGS,
     ...PAGE_FLAGS,
-    open: { type: 'boolean', meaning: 'list only the dead letters that were not replayed' },
-    replayed: { type: 'boolean', meaning: 'list only the dead letters that were replayed' },
+    open: { type: 'boolean', meaning: 'list only the dead letters that were neither replayed nor cancelled' },
+    replayed: { type: 'boolean', meaning: 'list only the dead letters that were replayed or cancelled' },
     replay: {
       type: 'boolean',
       meaning: 'replay the matching open dead letters; see also redrive',
@@ -204,7 +204,9 @@ function toRow(job: ListedJob): readonly Cell[] {
   const failure = job.state === 'completed' ? null : job.lastFailure
   const reason = job.dlqCode ?? failure?.code ?? ''
   const message = failure?.message ?? ''
-  const state: Cell = job.replayed ? { text: 'dlq (replayed)', style: 'dim' } : stateCell(job.state)
+  const state: Cell = job.replayed
+    ? { text: `dlq (${job.cancelled ? 'cancelled' : 'replayed'})`, style: 'dim' }
+    : stateCell(job.state)
   return [
     { text: job.id, style: 'id' },
     shorten(job.entity === undefined ? job.type : `${job.type} (${job.entity.message})`, 40),

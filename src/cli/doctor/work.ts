@@ -143,7 +143,7 @@ function checkDeadLetters(queues: readonly QueueStats[]): Check {
   const open = queues.reduce((sum, { replayed = 0 }) => sum - replayed, total)
   const repair = 'list them with holdfast dlq, fix the cause, then run holdfast redrive ID, or redrive --all'
   const advice = open === total ? repair : `${showNumber(open)} open: ${repair}`
-  return note('dead letters', showNumber(total), open === 0 ? 'all were replayed' : advice)
+  return note('dead letters', showNumber(total), open === 0 ? 'all were replayed or cancelled' : advice)
 }
 
 function nameList(all: readonly string[]): string {

@@ -25,9 +25,11 @@ import {
   HOOK_TRIGGER,
 } from '../../core/hooks.ts'
 import { isTerminal, type JobId } from '../../core/job.ts'
+import { isClosure } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { hashOfKey } from '../../partitions/partition.ts'
 import { envelopeOf } from '../codec/stored-errors.ts'
+import { recordClosure } from '../jobs/closures.ts'
 import { buildHookJob, type HookJobContext, toHookFailure } from './hook-job.ts'
 
 export interface HookTriggerContext extends HookJobContext {
@@ -141,6 +143,11 @@ export class HookTrigger implements TriggerHandler {
     const mayBeCaller = (source.children?.count ?? 0) > (source.children?.ids.length ?? 0)
     // @guard hook-waits-for-sub-jobs
     if (mayBeCaller && !(await this.#context.stopSubJobs(source.id))) return false
+    if (isClosure(source)) {
+      // The call that stored the closure may have died before it recorded anything.
+      await recordClosure(source.id, this.#context)
+      if (!(await this.#context.stopSubJobs(source.replayOf ?? ''))) return false
+    }
     const unreadable = [source.payload, envelopeOf(toHookFailure(source))].find(isWrapped)
     if (unreadable !== undefined) {
       const { code, message } = unreadableError(unreadable)

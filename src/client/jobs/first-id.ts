@@ -1,6 +1,7 @@
 /**
- * Keeps the first id as the address of a job that was redriven. A replay that keeps the keys of its source is
- * called its successor. Calls that act on the work follow successors, and no other replay.
+ * Keeps the first id as the address of a job that was redriven. A redrive, a resume with the same keys, a restart
+ * and a closure are called the successors of their source. Calls that act on the work follow successors, and no other
+ * replay.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { isOwnReplay, type StoredJob } from '../../backends/protocol/index.ts'
@@ -11,6 +12,7 @@ import { addressTrigger } from '../../rules/steps/sub-jobs.ts'
 import { readWithTriggers } from '../dependencies/relatives.ts'
 import { isFailed } from '../dependencies/replay-chain.ts'
 import { BATCH_SIZE } from './list-pages.ts'
+import { readRecord } from './replay-links.ts'
 
 type Job = Pick<StoredJob, 'id' | 'state'>
 
@@ -59,4 +61,16 @@ export async function followSuccessors(jobs: readonly Job[], backend: BackendAct
   const latest = await followSuccessors([...nextBySource.values()], backend)
   const latestBySource = new Map([...nextBySource.keys()].map((source, index) => [source, latest[index]]))
   return jobs.map((job) => latestBySource.get(job.id) ?? job)
+}
+
+/** Follows a successor back to the job that was enqueued. Returns null if a job on the way is no longer stored. */
+export async function readFirstJob(job: StoredJob, backend: BackendActor): Promise<StoredJob | null> {
+  if (job.replayOf === null || !isSuccessor(job)) return job
+  const source = await readRecord(job.replayOf, backend)
+  return source && readFirstJob(source, backend)
+}
+
+/** True if the first job has an idempotency key. The key then leads to the latest successor through this job. */
+export async function carriesKey(job: StoredJob | null, backend: BackendActor): Promise<boolean> {
+  return job !== null && (await readFirstJob(job, backend))?.idempotencyKey != null
 }

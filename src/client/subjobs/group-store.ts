@@ -18,6 +18,8 @@ import { batchesOf } from '../../core/values/chunks.ts'
 import { type Retention, retentionIn } from '../../definitions/retention.ts'
 import type { StepHead } from '../../rules/steps/checkpoint.ts'
 import { type Group, groupSignal, groupTrigger } from '../../rules/steps/sub-jobs.ts'
+import { carriesKey } from '../jobs/first-id.ts'
+import { readRecord } from '../jobs/replay-links.ts'
 import type { CancelledWaiters } from '../limits/cancelled-waiters.ts'
 import type { States } from './group-scan.ts'
 
@@ -60,6 +62,10 @@ export class GroupStore {
   async withHookTriggers(id: JobId): Promise<StoredJob | null> {
     const request = { ids: [id], ...WITHOUT_VALUES, childrenAfter: BEFORE_HOOK_TRIGGERS }
     return (await this.#context.backend.ask('job.get', request)).jobs[0] ?? null
+  }
+
+  async carriesKey(id: JobId): Promise<boolean> {
+    return carriesKey(await readRecord(id, this.#context.backend), this.#context.backend)
   }
 
   /** Adds the trigger that cleans up the group when its caller finishes. Returns false if it is too late for that. */

@@ -2,8 +2,17 @@
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
 import { WITHOUT_VALUES } from '../../actors/kernel/job-reads.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
-import { BEFORE_HOOK_TRIGGERS, findDueHook, HOOK_ENQUEUED_MARKER, HOOK_TRIGGER, hookNameFor } from '../../core/hooks.ts'
-import type { HookName, JobId, JobRecord, JobState } from '../../core/job.ts'
+import {
+  BEFORE_HOOK_TRIGGERS,
+  findCancelHookMarker,
+  findDueHook,
+  HOOK_ENQUEUED_MARKER,
+  HOOK_TRIGGER,
+  hookNameFor,
+} from '../../core/hooks.ts'
+import { type HookName, isTerminal, type JobId, type JobRecord, type JobState } from '../../core/job.ts'
+import { isClosure, originOf } from '../../core/origin.ts'
+import { sharedReplayId } from '../../core/replay-id.ts'
 
 /** The hook job of a job that was dead-lettered or cancelled. */
 export interface HookStatus {
@@ -17,9 +26,10 @@ export interface HookStatus {
   readonly state: JobState | 'pending' | null
 }
 
-/** Returns null if the job has not failed, or has no hook for its state. */
+/** Returns null if the job has not failed, or if neither its failure nor a later `cancel` has triggered a hook. */
 export async function readHookStatus(job: StoredJob, backend: BackendActor): Promise<HookStatus | null> {
   if (hookNameFor(job.state) === null) return null
+  if (isClosure(job) && originOf(job.metadata)?.closure?.skipsHook) return null
   // The triggers are read first, so that a hook job that is enqueued in between is not reported as deleted.
   const { jobs } = await backend.ask('job.get', {
     ids: [job.id],
@@ -28,10 +38,26 @@ export async function readHookStatus(job: StoredJob, backend: BackendActor): Pro
   })
   const triggerIds = jobs[0]?.children?.ids ?? []
   const due = findDueHook({ ...job, children: { ids: triggerIds } })
-  if (due === null) return null
+  if (due === null) return readHookOfClosure(job, triggerIds, backend)
   const isPending = triggerIds.includes(HOOK_TRIGGER) && !triggerIds.includes(HOOK_ENQUEUED_MARKER)
   const { states } = await backend.ask('job.states', { ids: [due.id] })
   return { hook: due.name, id: due.id, type: due.settings.type, state: states[0] ?? (isPending ? 'pending' : null) }
+}
+
+async function readHookOfClosure(
+  job: StoredJob,
+  triggerIds: readonly string[],
+  backend: BackendActor,
+): Promise<HookStatus | null> {
+  const marked = findCancelHookMarker(triggerIds)
+  if (marked === null) return null
+  const [closure] = (await backend.ask('job.get', { ids: [sharedReplayId(job)], ...WITHOUT_VALUES })).jobs
+  if (closure != null && isClosure(closure))
+    return isTerminal(closure.state)
+      ? readHookStatus(closure, backend)
+      : { hook: 'onCancelled', ...marked, state: 'pending' }
+  const [state = null] = (await backend.ask('job.states', { ids: [marked.id] })).states
+  return { hook: 'onCancelled', ...marked, state }
 }
 
 /** Returns the part of the summary about hooks. Empty for a job that neither is nor has a hook job. */
