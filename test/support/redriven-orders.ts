@@ -37,7 +37,7 @@ export async function followOrders(first: Holdfast, between = async (hf: Holdfas
   const ids = [id, (await hf.enqueue(top, 1)).id]
   const [booked, closed] = [await hf.enqueue(saga, 1), await hf.enqueue(abandoned, 1)]
   await run()
-  expect(await hf.cancel(closed.id)).toBe('already_terminal')
+  expect(await hf.cancel(closed.id)).toBe('cancelled')
   expect(await hf.redrive(ids)).toMatchObject({ done: 2, failed: 0 })
   await run()
   expect(await hf.redrive({ type: 'abandoned' })).toMatchObject({ done: 0, failed: 0 })
@@ -47,7 +47,7 @@ export async function followOrders(first: Holdfast, between = async (hf: Holdfas
   expect(keys).toEqual({ order: [id, id, id], leaf: [leafId, leafId, leafId] })
 
   for (const needed of [...ids, leafId, booked.id]) expect(await codeOf(hf.remove(needed))).toBe('INVALID_STATE')
-  expect(await hf.purge('default', FAILED)).toBe(1)
+  expect(await hf.purge('default', FAILED)).toBe(2)
   expect([await hf.signal(id, 'done', 7), await hf.signal(leafId, 'done', 8)]).toEqual(['delivered', 'delivered'])
   await run()
   expect(await Promise.all(ids.map((each) => hf.result(each)))).toEqual([7, 8])

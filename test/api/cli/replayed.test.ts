@@ -44,3 +44,17 @@ it('the dashboard counts and filters them', async () => {
   expect(await get('overview')).toMatchObject({ counts: { dlq: count }, causes: [count] })
   expect(await get('jobs?replayed=false')).toMatchObject({ jobs: [{ id: ids[1] }, { id: ids[0] }] })
 })
+
+it('shows a cancelled dead letter as cancelled, and cancels dead letters only if --all names the state', async () => {
+  const run = async (...words: string[]) => (await runInProcess(words, { HOLDFAST_URL: url })).stdout
+  const dashboard = hf.dashboard({ authorize: () => 'act' })
+  expect(await run('cancel', ids[0])).toBe('cancelled\n')
+  expect((await run('dlq')).match(/dlq \(\w+\)/g)).toEqual(['dlq (replayed)', 'dlq (replayed)', 'dlq (cancelled)'])
+  expect(await run('explain', ids[0])).toContain('was cancelled')
+  const page = await dashboard(new Request('http://127.0.0.1/api/jobs?replayed=true'))
+  expect(await page.json()).toMatchObject({ jobs: [{}, {}, { id: ids[0], cancelled: true }] })
+  await run('cancel', '--all')
+  expect(await listed('--open')).toEqual([1])
+  expect(await run('cancel', '--all', '--state', 'dlq')).toBe('1 cancelled\n')
+  expect(await listed('--open')).toEqual([])
+})

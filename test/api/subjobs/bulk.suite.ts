@@ -176,7 +176,7 @@ export function bulkSuite({ harness }: SuiteContext): void {
 
     it('rejects a filter that could match more jobs than intended', async () => {
       const hf = await harness().connect()
-      for (const filter of [undefined, null, [], 'mail', { type: undefined }, { limit: 1 }, { state: 'dlq' }])
+      for (const filter of [undefined, null, [], 'mail', { type: undefined }, { limit: 1 }, { state: 'completed' }])
         expect(await failureOf(hf.cancelMany(filter as never))).toMatchObject({ code: 'INVALID_ARGUMENT' })
     })
   })

@@ -149,7 +149,7 @@ export function subJobPurgeSuite({ harness }: SuiteContext): void {
       const { hf, warnings } = await connect()
       const job = await hf.enqueue(caller, null)
       await hf.runUntilEmpty(shop().options)
-      await (method === 'replay' ? hf.replay(job.id, { resume: false }) : hf.remove(job.id))
+      await (method === 'replay' ? hf.replay(job.id, { resume: true, reuseKeys: false }) : hf.remove(job.id))
       expect(await hf.purge('parts', FINISHED)).toBe(3)
       expect(warnings()).toEqual([])
     })

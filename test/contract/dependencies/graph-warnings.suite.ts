@@ -45,12 +45,13 @@ export function graphWarningsSuite({ harness }: SuiteContext): void {
       expect(warnings).toMatchObject([{ code: 'PARENT_OUTPUT_MISSING', job_id: child.id, parent_id: parent.id }])
     })
 
-    it.each(['remove', 'purge'])('warns after the %s of a completed parent', async (how) => {
+    it('warns if a completed parent is gone', async () => {
       const { hf, warnings } = await connect()
       const parent = await hf.enqueue(parentJob, 1)
       await hf.runUntilEmpty({ handlers })
       const child = await hf.enqueue(childJob, null, { after: parent })
-      await (how === 'remove' ? hf.remove(parent.id) : hf.purge('default', { state: 'completed' }))
+      // A client refuses this, but a purge can have checked the parent just before the enqueue.
+      await (await harness().raw()).call('job.remove', { ids: [parent.id] })
       await hf.runUntilEmpty({ handlers })
       expect(await hf.get(child.id)).toMatchObject(NOT_KEPT)
       expect(warnings).toMatchObject([{ code: 'PARENT_OUTPUT_MISSING', job_id: child.id, parent_id: parent.id }])

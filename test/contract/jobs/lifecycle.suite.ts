@@ -149,7 +149,8 @@ export function lifecycleSuite({ harness }: SuiteContext): void {
         }
         expect(await renew(raw, lease)).toBe('leaseLost')
         expect(await progress(raw, lease)).toBe('leaseLost')
-        expect(await hf.cancel(lease.id)).toBe('already_terminal')
+        // The cancellation of a dead letter is a job of its own.
+        expect(await hf.cancel(lease.id)).toBe(state === 'dlq' ? 'cancelled' : 'already_terminal')
         expect(await hf.cancel(lease.id, { force: true })).toBe('already_terminal')
         expect(await codeOf(hf.retryNow(lease.id))).toBe('INVALID_STATE')
         expect(await claim(raw, { queues: [lease.id.split('/')[0] ?? ''] })).toEqual([])

@@ -40,6 +40,8 @@ const redrive = async (hf, jobs, options) => followErrors(hf, await hf.redrive(j
 
 async function replay(hf, id, options) {
   try {
+    // Unlike a redrive, a replay also runs a job that was cancelled.
+    if ((await hf.get(id))?.replayed) return
     await hf.replay(id, { resume: true, once: true, children: true, ...options })
   } catch (error) {
     if (error.retryable) throw error
@@ -89,6 +91,10 @@ export const CLEAN_UPS = {
     hf.purge(QUEUES.order, { state: [...UNFINISHED, 'completed', 'cancelled'], olderThan }),
   'purge payments': (hf) => hf.purge(QUEUES.payment, { state: [...UNFINISHED, 'completed', 'cancelled', 'dlq'] }),
   'purge hooks': (hf) => hf.purge(QUEUES.hook, { state: [...UNFINISHED, 'completed'] }),
+  async 'remove redriven orders'(hf) {
+    for (const { id } of await deadLetters(hf, QUEUES.order, true))
+      if ((await hf.explain(id))?.replayedAs?.state === 'completed') await remove(hf, id)
+  },
   async 'remove closed dead letters'(hf) {
     for (const queue of [QUEUES.payment, QUEUES.hook])
       for (const { id } of await deadLetters(hf, queue, true)) await remove(hf, id)

@@ -17,8 +17,9 @@ export function planOrder(number, random) {
     hasBug: pick(false, false, true),
     refundsInCatch: pick(false, true),
     isWorkflow: pick(true, true, false),
-    // A cancellation does not reach the child of a completed order.
-    isCancelled: shipping !== 'child' && pick(false, false, true),
+    // A customer who cancels only the parcel collects the order in person.
+    cancels: pick('nothing', 'order', shipping === 'child' ? 'parcel' : pick('nothing', 'order')),
+    repeatsWebhook: pick(false, true),
     faults: Object.fromEntries(FAILING_CALLS.map((call) => [call, faults()])),
   }
 }
@@ -41,27 +42,26 @@ export function defineShop({ defineJob, retry }) {
   }
 }
 
-/** Can be repeated. Returns the handle of the order. */
+export const keyOf = ({ number }) => `shop-${number}`
+
+/** The shop's webhook, which can be repeated. Returns the first ids of the order and of its parcel. */
 export async function placeOrder(hf, shop, plan) {
-  const options = { idempotencyKey: `shop-${plan.number}` }
-  if (plan.shipping !== 'child') return hf.enqueue(shop.jobOf(plan), plan, options)
-  const [order] = await hf.enqueueMany([
+  const options = { idempotencyKey: keyOf(plan) }
+  if (plan.shipping !== 'child') return { order: (await hf.enqueue(shop.jobOf(plan), plan, options)).id }
+  const [order, parcel] = await hf.enqueueMany([
     { job: shop.jobOf(plan), input: plan, as: 'order', options },
     { job: shop.parcel, input: plan, options: { ...options, after: ['order'] } },
   ])
-  return order
+  return { order: order.id, parcel: parcel.id }
 }
 
-/** Returns once the order has finished. A dead letter is closed without a hook, so the shop refunds it itself. */
-export async function cancelOrder(hf, number, ledger, pause) {
-  // A restart has a new id, so only the key finds it.
-  const findLatest = () => hf.getByIdempotencyKey(QUEUES.order, `shop-${number}`, { followReplays: true })
-  for (let job = await findLatest(); job !== null; job = await pause().then(findLatest)) {
-    if (job.state === 'completed' || job.state === 'cancelled') return
-    await hf.cancel(job.id).catch((error) => (error.code === 'JOB_NOT_FOUND' ? null : Promise.reject(error)))
-    if (job.state === 'dlq' && (await findLatest())?.id === job.id)
-      return ledger.append({ number, call: 'refund', key: `closed ${job.id}` })
-  }
+/** The customer calls once, whatever the state of the order. The hooks must do everything else. */
+export async function cancelOrder(hf, { number, cancels }, ids, ledger) {
+  const answer = await hf.cancel(ids[cancels]).catch((error) => {
+    if (error.code !== 'JOB_NOT_FOUND') throw error
+    return 'already_terminal'
+  })
+  ledger.append({ number, call: 'cancel', key: answer })
 }
 
 /** `latency` returns a promise for the time that a reply takes. */
@@ -73,14 +73,14 @@ export function shopHandlers(holdfast, ledger, latency) {
   const SLOW_TRIES = { retry: retry.fixed(5, 150) }
 
   /** Writes the call to the ledger, and returns its planned fault. */
-  function record({ number, faults }, call, key) {
+  function record({ number, faults }, call, key, more) {
     const fault = faults[call][ledger.read(number).filter((each) => each.call === call).length]
-    ledger.append({ number, call, key, fault })
+    ledger.append({ number, call, key, fault, ...more })
     return fault
   }
 
-  async function send(plan, call, key) {
-    const fault = record(plan, call, key)
+  async function send(plan, call, key, more) {
+    const fault = record(plan, call, key, more)
     await latency()
     if (fault !== undefined) throw new Error(`${call}: ${fault}`)
   }
@@ -137,8 +137,10 @@ export function shopHandlers(holdfast, ledger, latency) {
     ...shop.orders.map((order) => handle(order, fulfil)),
     handle(shop.payment, (plan, ctx) => step(plan, ctx, 'charge')),
     handle(shop.parcel, (plan, ctx) => step(plan, ctx, 'ship')),
-    handle(shop.refund, ({ input }, ctx) => send(input, 'refund', ctx.jobId)),
-    handle(shop.alert, () => {}),
+    handle(shop.refund, ({ id, input }, ctx) => send(input, 'refund', ctx.jobId, { hookOf: id })),
+    handle(shop.alert, ({ id, input: { number } }, ctx) => {
+      ledger.append({ number, call: 'alert', key: ctx.jobId, hookOf: id })
+    }),
   ]
 }
 

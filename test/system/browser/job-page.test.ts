@@ -408,6 +408,7 @@ test('shows what has happened to a finished job when the user returns to its pag
   }
   await page.goto(`${url}/jobs/${id}`)
   await page.getByRole('button', { name: 'Redrive', exact: true }).waitFor()
+  await page.getByRole('button', { name: 'Cancel…' }).waitFor()
   await leaveDuring(() => own.replay(id))
   await page.getByRole('link', { name: 'Open the replay' }).waitFor()
   expect(await page.getByRole('button', { name: 'Redrive', exact: true }).count()).toBe(0)

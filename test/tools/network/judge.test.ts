@@ -48,7 +48,7 @@ const cleanRun = () => ({
     ...[1, 2].map((attempt) => effect('order', 'deliver', attempt, { epoch: 2 + attempt })),
     ...[1, 2].map((attempt) => effect('hook', 'refund', attempt)),
   ],
-  sold: [{ plan: { number: 0, isCancelled: false }, ...AFTER }],
+  sold: [{ plan: { number: 0, cancels: 'nothing' }, ...AFTER }],
   shopCalls: ['charge', 'refund', 'invoice', 'ship'].map((call) => ({ number: 0, call, key: call })),
   runs: [{ number: PLAIN, epoch: 2, ...AFTER }],
   acks: [{ number: PLAIN, epoch: 2, ...AFTER }],

@@ -2,6 +2,7 @@
  * The history of a run, as facts in the order in which the store applied them. The memory store is atomic, so this
  * order is a linearization. Facts are derived from the messages, not from the store's state.
  */
+import { isClosure } from '#dist/src/core/origin.js'
 import type { Ack, AckResult, MessageType, PauseChange, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
 
@@ -25,6 +26,8 @@ interface Moment {
 export type Fact =
   | (Moment & {
       readonly kind: 'enqueue'
+      /** The job only records the cancellation of a dead letter. */
+      readonly isClosure?: true
       readonly outcome: 'created' | 'deduplicated'
       /** The job that the key resolved to. It differs from `job` when deduplicated. */
       readonly result: JobId
@@ -140,7 +143,8 @@ const translators: Translators = {
       const { queue, idempotencyKey: key, traceId: ref, deadlineAt } = job
       const { outcome, id } = result
       const unique = job.deduplication?.kind === 'unique' && { uniqueKey: `${job.type} ${job.deduplication.key}` }
-      const fields = { outcome, result: id, queue, key, ref, eligibleAt, deadlineAt, ...unique }
+      const closure = isClosure(job) && { isClosure: true as const }
+      const fields = { outcome, result: id, queue, key, ref, eligibleAt, deadlineAt, ...unique, ...closure }
       return [{ kind: 'enqueue', at, storeNow, job: job.id, ...fields }]
     }),
   'job.edit': ({ at, request: { id: job, payload, delayMs = 0 }, reply }, storeNow) =>

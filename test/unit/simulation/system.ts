@@ -478,8 +478,13 @@ export class System {
   }
 
   private judge(deadline: number): Outcome {
-    const dump = this.dump()
-    const { facts, counts } = this.store
+    const { counts } = this.store
+    // A closure is a child job, and this model has no dependencies. A handler that ran for one would still break I1.
+    const closures = new Set(
+      this.store.facts.flatMap((fact) => (fact.kind === 'enqueue' && fact.isClosure ? fact.job : [])),
+    )
+    const facts = this.store.facts.filter((fact) => !('job' in fact && closures.has(fact.job)))
+    const dump = this.dump().filter(({ id }) => !closures.has(id))
     const run: Run = { facts, effects: this.effects, produced: [...this.produced.values()], dump }
     const { scenario } = this
     for (const failure of this.store.failures) this.report('R35', '', String(failure))

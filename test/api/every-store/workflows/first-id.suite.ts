@@ -1,4 +1,4 @@
-/** Tests that the first id of a job stays its address after a redrive, and that `cancel` closes a dead letter. */
+/** Tests that the first id of a job stays its address after a redrive. */
 import {
   defineJob,
   type Holdfast,
@@ -11,9 +11,8 @@ import {
   retry,
 } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import type { MessageType } from '#dist/src/backends/protocol/index.js'
 import { codeOf } from '../../../support/event.ts'
-import { losingReplies, over } from '../../../support/faulty-backend.ts'
+import { over } from '../../../support/faulty-backend.ts'
 import { followOrders } from '../../../support/redriven-orders.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
 
@@ -44,7 +43,7 @@ export function firstIdSuite({ harness }: SuiteContext): void {
     })
 
     it('survives retention for as long as the new job can continue', async () => {
-      const { hf, id } = await deadOrder({ keepDead: '1m' })
+      const { hf, id } = await deadOrder({ keepDead: '1m', keepCompleted: '1m' })
       const maintain = async (): Promise<void> => {
         await harness().advance(7_200_000)
         for (const _ of [1, 2, 3]) await hf.maintain()
@@ -55,7 +54,8 @@ export function firstIdSuite({ harness }: SuiteContext): void {
       await maintain()
       expect(await hf.signal(id, 'go', 1)).toBe('delivered')
       await run(hf, wait)
-      await maintain()
+      // The completed job expires first, and then the dead letter that holds its key.
+      for (const _ of [1, 2]) await maintain()
       expect(await hf.get(id)).toBeNull()
     })
 
@@ -177,72 +177,6 @@ export function firstIdSuite({ harness }: SuiteContext): void {
       await run(hf, () => 1)
       await Promise.all([job.result(), byKey(hf), hf.cancel(job.id), hf.cancel((await hf.enqueue(order, null)).id)])
       expect([...types].filter((type) => /replays|dependency\.create/i.test(type))).toEqual([])
-    })
-  })
-
-  describe('cancel of a dead letter', () => {
-    it('closes it with its dead sub-jobs, runs no hook, and leaves a replay possible', async () => {
-      const hf = await harness().connect()
-      const caller = defineJob('caller', { onCancelled: defineJob('refund') })
-      const handlers = [handle(caller, (_, ctx) => ctx.invoke('part', order, null)), handle(order, fail)]
-      const { id } = await hf.enqueue(caller, null)
-      await hf.runUntilEmpty({ handlers })
-      const open = () => hf.count({ state: 'dlq', replayed: false })
-      await hf.cancel((await hf.subJobs(id))[0]?.ids[0] ?? '')
-      expect(await open()).toBe(2)
-      await hf.cancel(id)
-      expect(await open()).toBe(0)
-      expect(await hf.redrive({})).toMatchObject({ done: 0, failed: 0 })
-      expect(await hf.count({})).toBe(2)
-      expect((await hf.explain(id))?.suggestedAction).toContain('cancelled')
-      const replay = await hf.replay(id, { resume: true })
-      expect([await hf.cancel(id), (await hf.get(replay.id))?.state]).toEqual(['cancelled', 'cancelled'])
-    })
-
-    describe.each(['a job', 'a graph'])('during the redrive of %s', (shape) => {
-      /** Redrives two orders. One of them is cancelled just before the first store call that `isMoment` selects. */
-      async function cancelledBefore(isMoment: (type: MessageType, request: string, id: string) => boolean, loses = 0) {
-        const hf = await harness().connect()
-        const [other, { id }] = [await hf.enqueue(order, 'other'), await hf.enqueue(order, 'cancelled', KEY)]
-        if (shape === 'a graph') {
-          await hf.enqueue(order, 'other', { after: [other.id] })
-          await hf.enqueue(order, 'cancelled child', { after: [id] })
-        }
-        await run(hf, fail)
-        const answers: Promise<string>[] = []
-        let lost = 0
-        const operator = await harness().connect({
-          wrap: (backend) => {
-            const racing = over(backend, {
-              async call(type, request) {
-                if (answers.length === 0 && isMoment(type, JSON.stringify(request), id)) answers.push(hf.cancel(id))
-                await answers[0]
-                return backend.call(type, request)
-              },
-            })
-            return losingReplies(racing, (type) => type === 'job.enqueue' && answers.length > 0 && lost++ < loses)
-          },
-        })
-        const result = await operator.redrive([other.id, id])
-        expect(await Promise.all(answers)).toEqual(['already_terminal'])
-        const shipped = new Set<unknown>()
-        await run(hf, (input) => void shipped.add(input))
-        expect([...shipped]).toEqual(['other'])
-        return { result, state: (await byKey(hf))?.state }
-      }
-
-      it('prevents a new job that is still being planned', async () => {
-        const outcome = await cancelledBefore((type) => type === 'job.steps')
-        expect(outcome).toMatchObject({ state: 'dlq', result: { done: 1, skipped: 1, failed: 0 } })
-      })
-
-      it.each([0, 1])('stops a new job that is being stored, with %i lost replies', async (loses) => {
-        const outcome = await cancelledBefore(
-          (type, request, id) => type === 'job.enqueue' && request.includes(id),
-          loses,
-        )
-        expect(outcome).toMatchObject({ state: 'cancelled', result: { failed: 0 } })
-      })
     })
   })
 }

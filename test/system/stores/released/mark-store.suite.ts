@@ -45,6 +45,7 @@ export const describeMarks = sceneSuite<Saved>('marks', (fixture, { ids, read })
   })
 
   test('a cancelled dead letter stays closed, and a redrive continues under its first id', async () => {
+    expect(await hf.cancel(ids.cancelled)).toBe('already_terminal')
     expect(await hf.redrive(ids.cancelled)).toMatchObject({ done: 0, skipped: 1 })
     expect(await work(['order'])).toEqual([`ship ${ids.redriven}`])
     expect(await hf.getByIdempotencyKey('order', 'order-1')).toMatchObject({ state: 'completed' })

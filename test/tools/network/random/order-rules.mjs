@@ -80,7 +80,8 @@ function* hooks({ survivors, effects: ledger, exposed, isSharded, mayBeForgotten
 /** A failover can lose a redrive of any earlier order, so only the later orders are judged after one. */
 function* shop({ sold, shopCalls, mayBeForgotten }) {
   for (const { plan, from } of sold) {
-    const calls = shopCalls.filter(({ number }) => number === plan.number)
+    // A worker that is cut off can start a step after it has lost its lease, so the time of a cancel proves nothing.
+    const calls = shopCalls.filter(({ number, call }) => number === plan.number && call !== 'cancel')
     if (!mayBeForgotten({ from, to: Number.POSITIVE_INFINITY })) yield* judgeOrder(plan, calls)
   }
 }

@@ -34,19 +34,20 @@ export async function runShop(holdfast, hf, { folder, numberAt, isStopping }) {
   const pick = (choices) => Object.values(choices)[draw(0, Object.keys(choices).length - 1)]
   const cancellations = []
 
-  async function cancelLater({ number }) {
+  async function cancelLater(plan, ids) {
     await sleep(draw(0, CANCEL_MS_MAX))
-    await retrying(() => cancelOrder(hf, number, ledger, () => sleep(500)))
+    await retrying(() => cancelOrder(hf, plan, ids, ledger))
   }
 
   async function sell() {
     for (let call = 0; !isStopping(); call += 1) {
       const [drawForOrder, from] = [drawing(`order ${numberAt(call)}`), now()]
       const plan = planOrder(numberAt(call), () => drawForOrder(0, 999) / 1_000)
-      await retrying(() => placeOrder(hf, shop, plan))
+      const ids = await retrying(() => placeOrder(hf, shop, plan))
       report('sold', { plan, from })
-      if (plan.isCancelled) cancellations.push(cancelLater(plan))
+      if (plan.cancels !== 'nothing') cancellations.push(cancelLater(plan, ids))
       await sleep(ORDER_MS)
+      if (plan.repeatsWebhook) await retrying(() => placeOrder(hf, shop, plan))
     }
   }
 

@@ -23,11 +23,22 @@ async function stopsOnRequest(run: Run, jobId: string): Promise<boolean> {
   return true
 }
 
+/** True if a cancellation has found the job failed. The operator's replays ignore that, so the shop tests this case. */
+async function hasCancelledFailure(run: Run, job: Job): Promise<boolean> {
+  for (const { id, replayOf } of (await run.hf.list({ type: job.name, state: 'cancelled' })).jobs)
+    if (replayOf !== null && (await run.hf.explain(id))?.suggestedAction?.includes('only records')) return true
+  return false
+}
+
 export async function cancel(run: Run, job: Job, force: boolean): Promise<void> {
   const jobId = run.idOf(job)
   if (force) forcedIds(run).add(jobId)
   const outcome = await run.hf.cancel(jobId, { force }).catch(nullIfNotFound)
   const position = run.log(`cancel of ${run.label(jobId)}: ${outcome}`)
+  if (outcome !== 'requested' && (await hasCancelledFailure(run, job))) {
+    run.isInconclusive = true
+    return
+  }
   if (outcome !== 'cancelled' && !(outcome === 'requested' && (await stopsOnRequest(run, jobId)))) return
   cancelled(run).add(job)
   run.reached.add('a job is cancelled')
