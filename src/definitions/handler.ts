@@ -140,7 +140,16 @@ export function inThread(definition: unknown, module: URL | string, options: Thr
   }
   const contract = definition as JobContract
   requireDefinition(contract, 'inThread')
-  const caller = `inThread('${contract.type}')`
+  return moduleHandler(contract, module, options, `inThread('${contract.type}')`)
+}
+
+/** `caller` names the call in errors. */
+export function moduleHandler(
+  contract: JobContract,
+  module: URL | string,
+  options: ThreadOptions,
+  caller: string,
+): ThreadHandler {
   const isolation = parseIsolation(options, caller)
   if (options.batch !== undefined && contract.workflowSettings !== undefined) throw workflowInBatch(contract)
   const batch = options.batch === undefined ? {} : { batch: parseBatch(options.batch, `${caller}.batch`) }

@@ -44,6 +44,12 @@ export class ProgressWatch implements Activity {
     this.#checkIn(this.#options.limitMs)
   }
 
+  /** Stops the clock until the next `start`. */
+  pause(): void {
+    this.touch()
+    this.#options.timers.clear(this.#timer)
+  }
+
   stop(): void {
     this.#isStopped = true
     this.#options.timers.clear(this.#timer)

@@ -2,26 +2,29 @@
  * Tracks the programs of one handler thread or process, and decides which of them to kill.
  *
  * - A stopped attempt takes its attached programs with it.
- * - After a normal exit, programs in a session of their own survive. All others are killed.
+ * - After a normal exit, programs in a session of their own survive, except Python's. All others are killed.
  * - If the member is killed or crashes, all of its programs are killed, and the folders of its browsers are removed.
  */
 import { existsSync } from 'node:fs'
 import { types } from 'node:util'
 import type { ProgramMessage } from '../../../workers/member-protocol.ts'
-import { sharedMonotonic } from '../../core/clock.ts'
+import { sharedMonotonic, systemTimers } from '../../core/clock.ts'
 import { isTemporaryBrowserFolder } from '../../core/programs/browser-folders.ts'
 import { killPrograms, markerOf, memberMarker, type ProgramSelection } from '../../core/programs/kill-programs.ts'
-import { readProcess } from '../../core/programs/process-table.ts'
+import { hasExited, listProcesses, readProcess } from '../../core/programs/process-table.ts'
 import type { ProgramWatcher, WatchedPrograms } from './program-watcher.ts'
 
 /** The task number of programs that were started outside of attempts. */
 const SETUP = 0
+const EXIT_POLL_MS = 10
 
 type Program = Extract<ProgramMessage, { type: 'programStarted' }>
 
 /** The part of a `PoolMember` that its programs depend on. */
 interface Member {
   readonly isBusy: boolean
+  /** True if no program may survive even a normal exit. */
+  readonly endsAllPrograms?: boolean
   /** The session that its programs inherit. Undefined where it is unknown. */
   readonly session: number | undefined
 }
@@ -48,6 +51,8 @@ export class MemberPrograms implements WatchedPrograms {
   readonly #member: Member
   readonly #watcher: ProgramWatcher
   readonly #running = new Map<number, Program>()
+  /** The programs that are killed with the member, and may not have exited yet. */
+  #exiting: readonly number[] = []
   #browserFolders: readonly string[] = []
   /** The running attempt if it has started programs, and otherwise `SETUP`. */
   #task = SETUP
@@ -93,9 +98,24 @@ export class MemberPrograms implements WatchedPrograms {
   /** Kills the programs that end with the member, and returns the ids of those that it started itself. */
   killAll(isNormalExit: boolean): readonly number[] {
     if (!this.isUsed) return []
-    const killed = killPrograms(isNormalExit ? this.#selectSession() : this.#selectAll())
+    const sparesOthers = isNormalExit && this.#member.endsAllPrograms !== true
+    const killed = killPrograms(sparesOthers ? this.#selectSession() : this.#selectAll())
+    this.#exiting = [...this.#exiting, ...killed]
     // A dead member reports no exits, and the system may reuse the ids.
     return killed.filter((pid) => this.#running.delete(pid))
+  }
+
+  /** Must be called before the member's group is killed, because `killAll` cannot recognize a program that is dying. */
+  expectGroupToExit(): void {
+    const inGroup = this.isUsed ? listProcesses().filter(({ group }) => group === this.#member.session) : []
+    this.#exiting = [...this.#exiting, ...inGroup.map(({ pid }) => pid)]
+  }
+
+  /** Calls back once the programs that were killed with the member have exited, at once if there are none. */
+  afterExits(callback: () => void): void {
+    this.#exiting = this.#exiting.filter((pid) => !hasExited(pid))
+    if (this.#exiting.length === 0) callback()
+    else systemTimers.set(() => this.afterExits(callback), EXIT_POLL_MS, true)
   }
 
   /** Called when the member is gone. */
@@ -107,7 +127,7 @@ export class MemberPrograms implements WatchedPrograms {
 
   /** No `teardown()` runs if the worker exits without stopping, so the programs of `setup()` never survive that. */
   endingWithWorker(isNormalExit: boolean): readonly ProgramSelection[] {
-    if (!isNormalExit || this.#member.isBusy) return [this.#selectAll()]
+    if (!isNormalExit || this.#member.isBusy || this.#member.endsAllPrograms === true) return [this.#selectAll()]
     return [this.#selectSession(), this.#select(markerOf(this.#memberId, true, SETUP))]
   }
 

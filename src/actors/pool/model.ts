@@ -14,13 +14,15 @@ export interface Model {
   readonly loadedCount: number
   /** The copies that are loading or exiting. */
   readonly pendingCount: number
-  /** The number of admitted attempts. That many copies cannot be evicted. */
+  /** How many attempts each copy takes at present. Default 1. Each attempt holds its share of the copy. */
+  readonly overlap?: number
+  /** The number of copies that the admitted attempts need. That many cannot be evicted. */
   readonly pinCount: number
   /** The duration of the last load, including the start of its thread or process. */
   readonly loadMs: number
   /** Set by `addCopy`, and cleared by the claim that looks for its job. It suspends the idle timeout. */
   awaitsClaim: boolean
-  /** Called when `loadedCount` or `pendingCount` has changed. */
+  /** Called when `loadedCount`, `pendingCount` or `overlap` has changed. */
   onChange: () => void
   pin(change: 1 | -1): void
   /**

@@ -39,6 +39,13 @@ export function readProcess(pid: number): ProcessEntry | null {
   return { pid, parent: Number(parent), group: Number(group), session: Number(session), startedAt: Number(fields[19]) }
 }
 
+/** A zombie has closed its files only if no other thread remains. Nothing may ever reap it in a container. */
+export function hasExited(pid: number): boolean {
+  if (!HAS_PROC) return !listProcesses().some((entry) => entry.pid === pid)
+  const status = readProcessFile(pid, 'status')
+  return status === '' || (/^State:\s+[ZX]/m.test(status) && Number(/^Threads:\s+(\d+)/m.exec(status)?.[1] ?? 0) <= 1)
+}
+
 const PS_ARGS = ['-A', '-o', 'pid=,ppid=,pgid=,rss=']
 const PS_OPTIONS = { encoding: 'latin1', timeout: 5_000 } as const
 

@@ -297,7 +297,10 @@ export class Admission implements Collaborator, StartLimits {
   }
 
   usedOf(resource: string): number {
-    return this.#options.env.devices.leasedOf(resource) ?? fromUnits(amountOf(this.capacity.used, resource))
+    const { devices } = this.#options.env
+    const used = fromUnits(amountOf(this.capacity.used, resource))
+    // Attempts that overlap each hold a share of a device.
+    return devices.leasedOf(resource) ?? (devices.isDevice(resource) ? Math.ceil(used) : used)
   }
 
   handlerStatus(): readonly HandlerStatus[] {

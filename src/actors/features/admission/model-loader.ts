@@ -70,7 +70,10 @@ export class ModelLoader {
     for (const state of this.#states) {
       const keys = [...state.footprint.keys()]
       state.rivals = this.#states.filter((other) => other !== state && keys.some((key) => other.footprint.has(key)))
+      let { overlap } = state.model
       state.model.onChange = () => {
+        if (overlap !== state.model.overlap) this.#options.capacity.recount()
+        overlap = state.model.overlap
         // A failure on one device must not postpone the model's turn on another.
         if (state.isCold && !state.refusesDevice) state.changedAt = this.#now
         // The backoff after failed loads is for further copies. `ModuleFailures` delays the first one.

@@ -160,6 +160,9 @@ export class BatchCall implements AttemptOwner {
     const restartTimeouts = (): void => {
       for (const { owner } of members) owner.restartTimeout()
     }
+    const pauseTimeouts = (): void => {
+      for (const { owner } of members) owner.pauseTimeout()
+    }
     const services = new AttemptServices(this, inHooks, this.transport)
     const task: ThreadTask = {
       module,
@@ -171,6 +174,7 @@ export class BatchCall implements AttemptOwner {
       startBefore: null,
       trace: services.traceCarrier(),
       onStart: this.job.timeoutMs === null && this.activity === null ? null : restartTimeouts,
+      onWait: pauseTimeouts,
       job: jobInfoOf(this),
     }
     this.thread = pool.run(task, services)

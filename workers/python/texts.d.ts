@@ -1,0 +1,2 @@
+/** Written by scripts/texts.mjs. */
+export declare const TEXTS: { readonly 'host.py': string }
