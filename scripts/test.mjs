@@ -48,6 +48,7 @@ const RELEASE_PARTS = {
   sentry: { stages: [['sentry']] },
   planted: { scripts: [['test/tools/mutants/run.mjs']] },
   network: { scripts: [[NETWORK], [NETWORK, '--planted']] },
+  python: { scripts: [['scripts/test-python.mjs']] },
   compatibility: { scripts: [['scripts/test-compatibility.mjs']] },
 }
 const ofAllParts = (field) => Object.values(RELEASE_PARTS).flatMap((part) => part[field] ?? [])

@@ -1,4 +1,4 @@
-"""Calls a model in a loop, without a queue, and prints the jobs per second. Inputs are prepared before the clock starts."""
+"""Calls a model in a loop, without a queue, and prints the jobs per second. It prepares the inputs only once."""
 
 import importlib
 import sys

@@ -53,9 +53,7 @@ async function scene(name, entries, ballast = 0) {
 
 const backlog = (job, batches, badInput = TEXT) =>
   Array.from({ length: batches * BATCH }, (_, index) => ({ job, input: index === 300 ? badInput : TEXT }))
-const [first, second] = ['first', 'second'].map((type) =>
-  defineJob(type, { retry: retry.fixed({ delay: '100ms', maxAttempts: 2 }) }),
-)
+const [first, second] = ['first', 'second'].map((type) => defineJob(type, { retry: retry.fixed(2, '100ms') }))
 
 const PARTS = {
   async throughput() {

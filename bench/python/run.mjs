@@ -20,7 +20,7 @@ installPeers()
 console.log('| Input | Bare loop | Holdfast | BullMQ |\n|---|--:|--:|--:|')
 for (const [name, row] of Object.entries(ROWS)) {
   const size = values.tiny && { warmup: BATCH, jobs: 4 * BATCH }
-  const settings = { ...row, ...size, python: values.python, model: 'stand_in' }
+  const settings = { ...row, ...size, python: values.python, model: 'stand-in' }
   const cells = await measure(['bare', 'holdfast', 'bullmq'], settings, values.tiny ? 1 : Number(values.runs))
   console.log(`| ${[name, ...cells].join(' | ')} |`)
 }

@@ -1,12 +1,12 @@
 """The Python half of the batcher for BullMQ. Bytes travel without JSON, and a thread reads the next batch ahead."""
 
+import importlib
 import queue
 import struct
 import sys
 import threading
 
-import stand_in
-
+stand_in = importlib.import_module("stand-in")
 batches = queue.SimpleQueue()
 
 

@@ -1,27 +1,31 @@
-// Runs three jobs in one warm Python process. Needs python3 on Linux or macOS, but no GPU and no Python package.
-//   node examples/python-model/app.mjs
-import { connect, defineJob, inThread, retry } from 'holdfast'
+// Embeds texts in batches with PyTorch. Needs Linux or macOS, and `pip install torch numpy`. A GPU is optional.
+//   node examples/python-model/app.mjs [PYTHON]
+import { connect, defineJob, retry } from 'holdfast'
+import { inPython } from 'holdfast/python'
 
-const predict = defineJob('photo.predict', { timeout: '1m', retry: retry.none() })
+const embed = defineJob('text.embed', { timeout: '1m', retry: retry.none() })
 
 const hf = await connect('memory:')
-const worker = await hf.worker({
+const texts = ['a durable job queue', 'a durable queue', '', 'fresh bread']
+const jobs = await hf.enqueueMany(texts.map((input) => ({ job: embed, input })))
+await hf.worker({
   resources: { gpu: ['0'] },
   handlers: [
-    inThread(predict, new URL('./predict.mjs', import.meta.url), {
-      isolation: 'process',
+    inPython(embed, new URL('./model.py', import.meta.url), {
+      python: process.argv[2],
+      batch: { size: 64 },
       needs: { gpu: 1 },
-      env: ({ gpu }) => ({ CUDA_VISIBLE_DEVICES: gpu }),
     }),
   ],
 })
-worker.on('progress', ({ progress }) => console.log(progress))
 
-// The empty photo raises an exception. The same Python process then serves the next job.
-for (const pixels of [[0, 10, 255], [], [200, 100]]) {
-  const job = await hf.enqueue(predict, { data: Buffer.from(pixels), options: { digits: 1 } })
+// The empty text raises an exception, which fails only its own job.
+const first = await jobs[0].result()
+for (const [index, job] of jobs.entries()) {
   try {
-    console.log(await job.result())
+    const vector = await job.result()
+    const similarity = vector.reduce((sum, value, at) => sum + value * first[at], 0)
+    console.log(`'${texts[index]}': ${vector.length} floats, similarity ${similarity.toFixed(2)}`)
   } catch {
     console.log((await hf.get(job.id)).lastFailure.stack)
   }

@@ -75,6 +75,7 @@ const PAGES = [
   ['blobs', 'Blob stores', 'The `holdfast/blobs` entry point', /^(blobs\/|core\/values\/blob-store)/],
   ['nestjs', 'NestJS', 'The module and decorators of `holdfast/nest`', /^adapters\/nest\/(?!dashboard)/],
   ['ai', 'AI agents', 'The `holdfast/ai` and `holdfast/chat` entry points', /^ai\//],
+  ['python', 'Python', 'The `holdfast/python` entry point', /^python\//],
   ['testing', 'Testing', 'The `holdfast/testing` entry point', /^testing\//],
   ['common', 'Errors and time values', 'Error classes, durations, instants and the version', /^core\//],
 ].map(([file, title, summary, sources]) => ({ file: `${file}.md`, title, summary, sources }))

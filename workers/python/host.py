@@ -226,6 +226,7 @@ def serve(run, inputs):
     reply = {"run": run, "results": results, "error": error if groups else None, "isBroken": not works}
     send({**reply, "predictMs": 1000 * (time.monotonic() - started_at) if items else None}, body)
     aborted.discard(run)
+    current.job = None
     return works
 
 

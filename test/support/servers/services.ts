@@ -118,7 +118,7 @@ const NEEDS: Readonly<Record<ServiceName, Need>> = {
     packages: ['ffmpeg'],
   },
   python: {
-    what: 'Python 3 (the media tests run the recipe for a model in Python)',
+    what: 'Python 3.10 or later (it runs the models of holdfast/python)',
     programs: ['python3'],
     problem: () => null,
     image: null,

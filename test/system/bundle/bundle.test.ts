@@ -1,10 +1,11 @@
 /** A bundled application runs on every store without the package installed, and reports missing files. */
-import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { temporaryFolder } from '../../support/cli.ts'
 import { PostgresServer } from '../../support/servers/postgres-server.ts'
 import { RedisServer } from '../../support/servers/redis-server.ts'
+import { service } from '../../support/servers/services.ts'
 import { bundle, DIST, installBeside, makeProject, RECIPES, ROOT, runBundle } from './bundle.ts'
 
 const project = makeProject(temporaryFolder())
@@ -43,6 +44,13 @@ describe.each(['esm', 'cjs'] as const)('a bundle in %s', (format) => {
 
   it('runs an XState machine, minified', async () => {
     expect(await runBundle(app, { JOBS: 'machine', STORE: 'memory:' })).toEqual({ value: 'finished' })
+  })
+
+  it('runs a Python model, with no other Python file', async () => {
+    await service('python')
+    writeFileSync(join(home, 'model.py'), 'def load(): pass\ndef predict(model, n): return n + 1\n')
+    const env = { JOBS: 'python', HANDLER: '../model.py', STORE: 'memory:', PATH: process.env.PATH ?? '' }
+    expect(await runBundle(app, env)).toEqual({ outputs: [42], version })
   })
 
   it('contains no path of the build machine', () => {

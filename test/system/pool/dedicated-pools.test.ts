@@ -239,13 +239,13 @@ describe('maxMemoryMb', () => {
   // Guarantees: F20.
   it('replaces a process that stays above 80 % after a job', async () => {
     await hf.worker({ handlers: [limited()], concurrency: 1 })
-    const copies = [await run(embed, { keepMb: 100 }), await run(embed, { keepMb: 185 }), await run(embed)]
+    const copies = [await run(embed, { keepMb: 100 }), await run(embed, { keepMb: 225 }), await run(embed)]
     expect(copies.map(({ copy }) => copy === copies[0]?.copy)).toEqual([true, true, false])
     expect(log()).toEqual(['setup model', 'teardown model', 'setup model'])
   })
 
   it('keeps a process whose setup() alone needs more than 80 %', async () => {
-    await hf.worker({ handlers: [limited({ env: { SETUP_MB: 285 } })], concurrency: 1 })
+    await hf.worker({ handlers: [limited({ env: { SETUP_MB: 325 } })], concurrency: 1 })
     expect((await run(embed)).copy).toBe((await run(embed)).copy)
   })
 

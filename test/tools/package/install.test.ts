@@ -191,6 +191,25 @@ describe.each(NODES)('installed by %s', (node) => {
     }
   })
 
+  it('runs a Python model, in both module formats and with the CommonJS copy', async () => {
+    const source = `import { resolve } from 'node:path'
+      import { connect, defineJob } from 'holdfast'
+      import { inPython } from 'holdfast/python'
+      const double = defineJob<number, number>('double')
+      void connect('memory:').then(async (hf) => {
+        await hf.worker({ handlers: [inPython(double, resolve('model.py'), { concurrency: 1 })] })
+        console.log(await (await hf.enqueue(double, 21)).result())
+        await hf.close()
+      })`
+    writeFileSync(join(project, 'model.py'), 'def load(): return 2\ndef predict(factor, n): return factor * n\n')
+    for (const file of ['model.cts', 'model.mts']) writeFileSync(join(project, file), source)
+    const flags = '--strict --skipLibCheck --target es2022 --types node --module nodenext'.split(' ')
+    const options = { cwd: project, env: environment(node) }
+    await run(node, [OWN_COMPILER, ...flags, 'model.cts', 'model.mts'], options)
+    for (const args of [['model.mjs'], ['model.cjs'], ['--no-experimental-require-module', 'model.cjs']])
+      expect((await run(node, args, options)).stdout).toBe('42\n')
+  })
+
   it('infers the types of an XState machine and runs it, in both module formats', async () => {
     const source = `import { connect } from 'holdfast'
       import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'

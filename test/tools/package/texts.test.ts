@@ -13,7 +13,9 @@ it.each([
   ['CRLF', '\r\n'],
 ])('builds the exact text of a file with %s line endings, without guard markers', (_, ending) => {
   const root = temporaryFolder()
-  const folders = ['src/lua', 'src/backends/postgres', 'src/backends/sqlite'].map((folder) => join(root, folder))
+  const folders = ['src/lua', 'src/backends/postgres', 'src/backends/sqlite', 'workers/python'].map((folder) =>
+    join(root, folder),
+  )
   writeFileSync(join(root, 'package.json'), '{"type":"module"}')
   for (const folder of folders) {
     mkdirSync(join(folder, 'jobs'), { recursive: true })

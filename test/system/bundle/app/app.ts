@@ -3,6 +3,7 @@
  * outputs or the error as one JSON line. JOBS selects the jobs; if it is empty, the application only enqueues.
  */
 import { connect, defineJob, type Holdfast, handle, inThread, isHoldfastError, VERSION } from 'holdfast'
+import { inPython } from 'holdfast/python'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { createMachine, fromPromise } from 'xstate'
 
@@ -11,6 +12,7 @@ const contracts = {
   inline: defineJob<number, number>('app.inline'),
   thread: defineJob<number, string>('app.thread'),
   process: defineJob<number, string>('app.process'),
+  python: defineJob<number, number>('app.python'),
 }
 
 /** The minifier removes this class name. */
@@ -24,6 +26,7 @@ const isKind = (name: string): name is keyof typeof contracts => name in contrac
 
 function handlerOf(kind: keyof typeof contracts) {
   if (kind === 'inline') return handle(contracts.inline, (input) => new PlusOne().run(input))
+  if (kind === 'python') return inPython(contracts.python, new URL(HANDLER, import.meta.url), { concurrency: 1 })
   return inThread(contracts[kind], new URL(HANDLER, import.meta.url), { isolation: kind })
 }
 

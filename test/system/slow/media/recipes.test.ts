@@ -1,20 +1,14 @@
-/** Runs the files that docs/guides/recipes.md links to, with real sharp, ffmpeg, Chromium and Python. */
-import { execFile } from 'node:child_process'
+/** Runs the files that docs/guides/recipes.md links to, with real sharp, ffmpeg and Chromium. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { promisify } from 'node:util'
 import { connect, defineJob, type Holdfast, inThread, retry } from 'holdfast'
 import sharp from 'sharp'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { listProcesses } from '#dist/src/core/programs/process-table.js'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { launchOptions } from '../../../support/chromium.ts'
-import { nextEvent, rejection } from '../../../support/event.ts'
 import { installExamples } from '../../../support/examples.ts'
-import { expectEventually } from '../../../support/expect-eventually.ts'
-import { service } from '../../../support/servers/services.ts'
 import { silent } from '../../../support/silent.ts'
 import { createPhoto, createVideo, expectTranscoded } from './samples.ts'
 
@@ -51,12 +45,6 @@ function work(name: string, options: object = {}) {
 }
 
 const run = async (input: object) => (await hf.enqueue(job, input)).result()
-
-async function failureOf(input: object) {
-  const failed = await hf.enqueue(job, input)
-  await rejection(failed.result())
-  return (await hf.get(failed.id))?.lastFailure
-}
 
 /** Runs a job while a reader has its target open, and expects that the reader still gets the old file. */
 async function replaceWhileRead(input: { readonly target: string }): Promise<void> {
@@ -102,70 +90,4 @@ it('the browser prints the HTML of each job, and replaces the PDF in one step', 
     await replaceWhileRead(input)
     expect(readFileSync(input.target, 'latin1').match(/\/Type \/Page\b/g)).toHaveLength(pages)
   }
-})
-
-describe('Python', () => {
-  const data = Buffer.from([7])
-  const STAGE = 'send(progress={"stage": "measuring"})\n'
-
-  beforeEach(async () => {
-    await service('python')
-    // Each job can make the model misbehave.
-    writeFileSync(path('model.py'), recipe('model.py').replace(STAGE, `${STAGE}    exec(options.get("code", ""))\n`))
-  })
-
-  it('the example has the files of the guide, and prints progress, the device and a traceback', async () => {
-    const folder = path('examples/python-model')
-    for (const name of ['model.py', 'predict.mjs']) expect(readFileSync(join(folder, name), 'utf8')).toBe(recipe(name))
-    const env = { PATH: process.env.PATH }
-    const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'app.mjs')], { env })
-    expect(stdout).toMatch(
-      /measuring.*88\.3, device: '0', pid: (\d+).*in predict.*ZeroDivisionError.*150, .* pid: \1 /s,
-    )
-  })
-
-  it('keeps one process through large inputs, invalid inputs, invalid outputs and prints', async () => {
-    await work('predict.mjs')
-    const everyByte = Uint8Array.from({ length: 800 * 1024 }, (_, index) => index)
-    const first = await run({ data: everyByte, options: { digits: 1, note: 'é\n漢', code: 'print()' } })
-    expect(first).toMatchObject({ brightness: 127.5 })
-    expect(await failureOf({ data: 'é' })).toMatchObject({ code: 'ERR_INVALID_ARG_TYPE' })
-    expect((await failureOf({ data, options: { code: 'send(output=float("nan"))' } }))?.message).toMatch(/^ValueError/)
-    expect(await run({ data, options: { code: 'send(progress="x" * 2000000)' } })).toEqual({ ...first, brightness: 7 })
-  })
-
-  it('fails only the running job if Python dies', async () => {
-    await work('predict.mjs')
-    const [failure, next] = await Promise.all([failureOf({ data, options: { code: 'os._exit(3)' } }), run({ data })])
-    expect([failure?.code, next?.brightness]).toEqual(['PANIC', 7])
-  })
-
-  it('ends Python after a CUDA error, unless the GPU is only out of memory', async () => {
-    await work('predict.mjs')
-    const raise = (message: string) => failureOf({ data, options: { code: `raise RuntimeError("${message}")` } })
-    const first = await run({ data })
-    await raise('CUDA out of memory')
-    expect(await run({ data })).toEqual(first)
-    const [failure, next] = await Promise.all([raise('CUDA error: device-side assert'), run({ data })])
-    expect(failure).toMatchObject({ code: 'PANIC', message: expect.stringContaining('device-side assert') })
-    expect(next?.pid).not.toBe(first?.pid)
-    await expectEventually(() => listProcesses().some(({ pid }) => pid === first?.pid)).toBe(false)
-  })
-
-  it('kills a Python that hangs in a cancelled job', async () => {
-    const worker = await work('predict.mjs')
-    const first = await run({ data })
-    const started = nextEvent(worker, 'progress')
-    const { id } = await hf.enqueue(job, { data, options: { code: 'import signal; signal.pause()' } })
-    await started
-    await hf.cancel(id)
-    expect(await run({ data: Buffer.from([9]) })).toMatchObject({ brightness: 9 })
-    await expectEventually(() => listProcesses().some(({ pid }) => pid === first?.pid)).toBe(false)
-  })
-
-  it('rejects the worker if the model cannot be loaded, or Python is missing', async () => {
-    writeFileSync(path('model.py'), recipe('model.py').replace('return {"device"', 'import absent_model  #'))
-    expect((await rejection(work('predict.mjs'))).message).toContain("No module named 'absent_model'")
-    expect((await rejection(work('predict.mjs', { env: { PYTHON: path('absent') } }))).message).toContain('ENOENT')
-  })
 })
