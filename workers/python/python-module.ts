@@ -22,7 +22,7 @@ async function reportProgress(ctx: Context, progress: unknown): Promise<void> {
   try {
     await ctx.progress(progress)
   } catch (error) {
-    if (!ctx.signal.aborted) ctx.log.warn(`the progress of predict() was not stored: ${toFailure(error).message}`)
+    if (!ctx.signal.aborted) ctx.log.error(`the progress of predict() was not stored: ${toFailure(error).message}`)
   }
 }
 
