@@ -165,7 +165,7 @@ export class PoolActor<Entry extends PoolHandler = PoolHandler> {
   status(): readonly PoolStatus<Entry>[] {
     const memoryOf = (member: PoolMember): number =>
       member instanceof HandlerProcess && process.platform !== 'win32'
-        ? this.#shared.memory.measure(member, Number.POSITIVE_INFINITY).totalMb
+        ? this.#shared.memory.residentMb(member)
         : Number.NaN
     return [...this.#handlersByHost()].map(([{ members, running, limit, skippedFlags }, handlers]) => {
       const memoryMb = members.reduce((sum, member) => sum + memoryOf(member), 0)

@@ -1,6 +1,8 @@
 /** When jobs wait in line in a Python process, and what that wait costs them. */
 import { defineJob, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { eventsOf } from '../../support/event.ts'
+import { expectEventually } from '../../support/expect-eventually.ts'
 import { job, TORCH, useScene } from './scene.ts'
 
 const scene = useScene()
@@ -109,6 +111,28 @@ def predict(model, input): return input`)
   await scene.noted('prepare stuck')
   expect(await scene.run('second')).toMatchObject({ output: 'second', attempts: 1 })
   expect((await stuck).failure?.code).toBe('TIMEOUT')
+})
+
+it('leaves a job to another worker if the running predict has become slow', async () => {
+  const code = `def predict(model, input):
+    note(f"begin {input}")
+    if input == "first":
+        yield "begun"
+        wait_for("seen")
+        time.sleep(1.1)
+        yield "slow"
+        wait_for("begin second")
+    return os.getpid()`
+  const worker = await scene.work(code)
+  await scene.run('quick')
+  const progress = eventsOf(worker, 'progress')
+  const first = scene.run('first')
+  await expectEventually(() => progress).toHaveLength(1)
+  scene.note('seen')
+  await expectEventually(() => progress).toHaveLength(2)
+  const second = scene.run('second')
+  await scene.work(code)
+  expect((await second).output).not.toBe((await first).output)
 })
 
 it('cancels a job in line without disturbing the running one', async () => {
