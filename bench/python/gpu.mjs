@@ -58,7 +58,7 @@ const [first, second] = ['first', 'second'].map((type) => defineJob(type, { retr
 const PARTS = {
   async throughput() {
     console.log('| Tokens per job | Bare loop | Holdfast |\n|---|--:|--:|')
-    for (const tokens of [512, 256, 32]) {
+    for (const tokens of [256, 32]) {
       const row = { python, model: 'encoder', warmup: 60 * BATCH, jobs: 160 * BATCH, env: { TOKENS: String(tokens) } }
       console.log(`| ${[tokens, ...(await measure(['bare', 'holdfast'], row, Number(values.runs)))].join(' | ')} |`)
     }

@@ -8,7 +8,7 @@ it('returns bytes, vectors and numbers unchanged, at any depth', async () => {
   await scene.work(`def predict(model, input):
     return [input, type(input["photo"]).__name__, input["deep"][0]["vector"][0], input["big"] == 2**70, input["wide"] == 2**60]`)
   const input = {
-    photo: Buffer.from(Uint8Array.from({ length: 300_001 }, (_, index) => index * 7)),
+    photo: Buffer.of(0, 255, 10),
     empty: Buffer.alloc(0),
     text: 'é\n😀',
     none: null,
@@ -22,6 +22,12 @@ it('returns bytes, vectors and numbers unchanged, at any depth', async () => {
     ],
   }
   expect((await scene.run(input)).output).toEqual([input, 'bytes', 1.5, true, true])
+})
+
+it('returns bytes that do not fit in a pipe at once', async () => {
+  await scene.work('def predict(model, photo): return photo')
+  const photo = Buffer.from(Uint8Array.from({ length: 300_001 }, (_, index) => index % 251))
+  expect(photo.equals((await scene.run(photo)).output as Buffer)).toBe(true)
 })
 
 it('fails only the job whose value cannot travel, and names the path', async () => {
