@@ -23,10 +23,7 @@ const SECTIONS = {
     watch: ['one `{value, cursor, attempt}` per line', 'See [Watch](#watch) for its output and exit codes.'],
     explain: ['the `Explanation` that `hf.explain` returns'],
     machine: ['`{format, text, way}`'],
-    inspect: [
-      '`{url}`',
-      'The [inspector](../operations/monitoring.md#job-inspection) runs until you stop the command.',
-    ],
+    inspect: ['`{url}`', 'The [inspector](../guides/xstate-tools.md) runs until you stop the command.'],
   },
   'Changing jobs': {
     enqueue: [

@@ -112,5 +112,5 @@ export async function listWorkers(
   }
 }
 
-export const storeTime = async ({ backend }: { readonly backend: BackendActor }): Promise<number> =>
+export const storeTime = async ({ backend }: { readonly backend: Pick<BackendActor, 'ask'> }): Promise<number> =>
   Math.floor((await backend.ask('schedule.list', { ids: [], due: false, after: null, limit: 1 })).nowMs)

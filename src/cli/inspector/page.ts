@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 
 const SCRIPT = `
 const frame = document.querySelector('iframe')
-const notice = document.querySelector('p')
+const [notice, omissions] = document.querySelectorAll('p')
 const inspector = new URL(decodeURIComponent(frame.dataset.url))
 let events
 notice.textContent = 'Waiting for the inspector at ' + inspector
@@ -11,12 +11,14 @@ addEventListener('message', ({ source, origin, data }) => {
   if (source !== frame.contentWindow || origin !== inspector.origin || data?.type !== '@statelyai.connected') return
   events?.close()
   events = new EventSource('events' + location.search)
-  events.onopen = () => { notice.textContent = 'Waiting for jobs' }
+  omissions.textContent = ''
+  events.onopen = () => { notice.textContent = 'Waiting for events' }
   events.onmessage = ({ data }) => {
     notice.textContent = ''
     source.postMessage(JSON.parse(data), inspector.origin)
   }
   events.addEventListener('problem', ({ data }) => { notice.textContent = JSON.parse(data) })
+  events.addEventListener('notice', ({ data }) => { omissions.append(JSON.parse(data) + ' ') })
   events.onerror = () => {
     // A new connection would repeat the transitions that the inspector already has.
     events.close()
@@ -36,6 +38,7 @@ export const pageOf = (inspector: URL): string => `<!doctype html>
   iframe { flex: 1; border: 0 }
 </style>
 <p role="status"></p>
+<p role="log"></p>
 <iframe title="Stately inspector" data-url="${encodeURIComponent(inspector.href)}"></iframe>
 <script>${SCRIPT}</script>
 </html>

@@ -5,6 +5,7 @@
 import type { RequestListener, ServerResponse } from 'node:http'
 import { matchesKey } from '../../core/http/access-key.ts'
 import type { Holdfast } from '../../index.ts'
+import { inspectInstance } from '../../integrations/xstate/inspection/inspect-instance.ts'
 import { type InspectJobsOptions, inspectJobs } from '../../integrations/xstate/jobs/inspect-jobs.ts'
 import { toStatelyMessage } from '../../integrations/xstate/jobs/stately-message.ts'
 import { maskStoreUrl, maskUrls } from '../output/text.ts'
@@ -22,9 +23,12 @@ const HEADERS = {
   'content-security-policy': pagePolicy(),
 }
 
+/** The jobs to follow, or the address of a machine's instance. */
+export type Target = InspectJobsOptions | Parameters<typeof inspectInstance>[1]
+
 interface Settings {
   readonly store: Holdfast
-  readonly jobs: InspectJobsOptions
+  readonly target: Target
   readonly inspector: URL
   readonly key: string
 }
@@ -48,15 +52,18 @@ const maskError = (key: string, value: unknown): unknown =>
   (key === 'message' || key === 'code') && typeof value === 'string' ? maskUrls(value) : value
 
 /** Each page has its own subscription, so a reload shows the transitions so far and the server retains no events. */
-function sendEvents({ store, jobs }: Settings, response: ServerResponse): void {
+function sendEvents({ store, target }: Settings, response: ServerResponse): void {
   const send = (name: string, data: unknown): void => {
     if (response.writableLength > UNSENT_BYTES_MAX) response.destroy()
     else response.write(`event: ${name}\ndata: ${JSON.stringify(data, maskError)}\n\n`)
   }
   response.flushHeaders()
-  const { unsubscribe } = inspectJobs(store, jobs, {
+  const observer: Parameters<typeof inspectInstance>[2] = {
     next: (event) => send('message', toStatelyMessage(event)),
     error: (error) => send('problem', maskStoreUrl(String(error))),
-  })
+    notice: (message) => send('notice', message),
+  }
+  const { unsubscribe } =
+    'key' in target ? inspectInstance(store, target, observer) : inspectJobs(store, target, observer)
   response.on('close', unsubscribe)
 }

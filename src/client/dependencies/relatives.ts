@@ -68,7 +68,7 @@ export async function readJobs(ids: readonly JobId[], backend: BackendActor): Pr
 /** Returns the `parents` and `children` fields of `hf.get()`. A field is omitted if the job has no such relatives. */
 export async function relativesOf(
   job: StoredJob,
-  backend: BackendActor,
+  backend: Pick<BackendActor, 'ask'>,
 ): Promise<Pick<JobDetail, 'parents' | 'children'>> {
   const parents = originOf(job.metadata)?.parents ?? []
   const children = job.children?.ids ?? []

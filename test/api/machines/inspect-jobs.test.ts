@@ -2,6 +2,7 @@
 import { createInspector } from '@statelyai/inspect'
 import { HoldfastError } from 'holdfast'
 import { inspectJobs } from 'holdfast/xstate'
+import { pino } from 'pino'
 import { expect, test, vi } from 'vitest'
 import { transitionsOf } from '#dist/src/admin/jobs/job-path.js'
 import { openClient } from '#dist/src/client/client.js'
@@ -9,19 +10,33 @@ import type { JobInspection } from '#dist/src/core/machine-shape.js'
 import { toStatelyMessage } from '#dist/src/integrations/xstate/jobs/stately-message.js'
 import { eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
-import { claimOne, dead, history, put, release, sendAck, stored, ulid } from '../../support/protocol.ts'
-import { silent } from '../../support/silent.ts'
+import {
+  claimOne,
+  dead,
+  definition,
+  history,
+  put,
+  release,
+  retryIn,
+  sendAck,
+  stored,
+  ulid,
+} from '../../support/protocol.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { settledAt, virtualClient } from '../../support/virtual-client.ts'
 
 async function setUp() {
   const calls: string[] = []
+  const warnings: object[] = []
   const faults = new Set<string>()
+  const delays = new Map<string, number>()
   const virtual = virtualClient(() => ({}))
   const { store, process } = virtual
   const backend = over(store, {
-    call: (type, request) => {
+    call: async (type, request) => {
       calls.push(type)
+      const delayMs = delays.get(type)
+      if (delayMs !== undefined) await new Promise<void>((resolve) => process.set(resolve, delayMs))
       return faults.has(type)
         ? Promise.reject(new HoldfastError('STORE_UNAVAILABLE', 'down'))
         : store.call(type, request)
@@ -32,30 +47,80 @@ async function setUp() {
     clock: process,
     timers: process,
     random: new SeededRandom(1),
-    options: { logger: silent },
+    options: { logger: pino({ level: 'warn' }, { write: (line: string) => warnings.push(JSON.parse(line)) }) },
   })
   const events: JobInspection[] = []
-  const observer = { next: (event: JobInspection) => void events.push(event), error: vi.fn(), complete: vi.fn() }
+  const observer = {
+    next: (event: JobInspection) => void events.push(event),
+    error: vi.fn(),
+    notice: vi.fn(),
+    complete: vi.fn(),
+  }
   const path = () => events.flatMap((each) => (each.type === '@xstate.snapshot' ? [each.event.type] : []))
   const pass = (ms: number) =>
     settledAt(virtual.world, new Promise<void>((resolve) => virtual.process.set(resolve, ms)))
-  return { ...virtual, client, calls, faults, events, observer, path, pass }
+  return { ...virtual, client, warnings, calls, delays, faults, events, observer, path, pass }
 }
 
-test('follows at most 200 jobs with five calls per poll, until it is unsubscribed', async () => {
-  const { client, store, calls, observer, path, pass } = await setUp()
+test('follows at most 200 jobs, says why it drops the others, and stops reading when it is unsubscribed', async () => {
+  const { client, store, calls, events, observer, path, pass } = await setUp()
   const { unsubscribe } = inspectJobs(client, { queue: 'default' }, observer)
   await pass(500)
   for (let round = 0; round < 6; round += 1) {
-    for (let count = 0; count < 100; count += 1) await put(store)
+    for (let count = 0; count < 50; count += 1) {
+      await put(store)
+      await sendAck(store, retryIn(await claimOne(store), 3_600_000))
+    }
     await pass(1_000)
   }
-  expect(['queue', 'xstate.stop'].map((type) => path().filter((each) => each === type).length)).toEqual([300, 100])
-  calls.length = 0
-  await pass(1_000)
+  expect(['retry', 'xstate.stop'].map((type) => path().filter((each) => each === type).length)).toEqual([300, 100])
+  expect(observer.notice.mock.calls).toEqual([[expect.stringContaining('at most 200 unfinished jobs')]])
+  expect(events.at(-1)).toMatchObject({ event: { type: 'xstate.stop', reason: observer.notice.mock.calls[0]?.[0] } })
   unsubscribe()
+  calls.length = 0
   await pass(5_000)
-  expect(calls).toEqual(['job.list', 'job.list', 'job.get', 'job.get', 'job.get'])
+  expect(calls).toEqual([])
+})
+
+test('says once that it shows a sample, in the log unless the observer takes notices', async () => {
+  const { client, store, observer, pass, warnings } = await setUp()
+  inspectJobs(client, { queue: 'default' }, observer)
+  inspectJobs(client, { queue: 'default' }, observer.next)
+  await pass(500)
+  for (let round = 0; round < 3; round += 1) {
+    for (let count = 0; count < 60; count += 1) {
+      await put(store)
+      await sendAck(store, dead(await claimOne(store)))
+    }
+    await pass(1_000)
+  }
+  expect(observer.notice.mock.calls).toEqual([[expect.stringContaining('a sample')]])
+  expect(warnings).toMatchObject([{ code: 'INSPECTION_INCOMPLETE' }])
+  expect(observer.error).not.toHaveBeenCalled()
+})
+
+test('reads no more of a long backlog than of a short one, and only reads', async () => {
+  const { client, store, calls, observer, pass } = await setUp()
+  inspectJobs(client, { queue: 'default' }, observer)
+  await pass(500)
+  for (const count of [200, 5_000]) {
+    await store.call('job.enqueue', { jobs: Array.from({ length: count }, () => definition()) })
+    await pass(1_000)
+    calls.length = 0
+    await pass(1_000)
+    expect(calls).toEqual(['schedule.list', ...Array(5).fill('job.list')])
+  }
+})
+
+test('polls less often when slow reads have used up the read budget', async () => {
+  const { client, calls, observer, pass, delays } = await setUp()
+  delays.set('job.list', 50)
+  inspectJobs(client, { queue: 'default', poll: 10 }, observer)
+  await pass(100_000)
+  const busyMs = 50 * calls.filter((type) => type === 'job.list').length
+  // The budget is 5 % of the time. The allowance and the last poll come on top.
+  expect(busyMs).toBeGreaterThan(4_000)
+  expect(busyMs).toBeLessThanOrEqual(5_000 + 250 + 250)
 })
 
 test('reports an outage once, and then the transitions that it missed', async () => {

@@ -1,11 +1,28 @@
 /** Follows stored jobs from a second client with Stately's package, and compares their paths with the diagram's. */
 import { createInspector, type StatelyInspectionEvent } from '@statelyai/inspect'
-import { defineJob, type Holdfast, handle, RetryAfter, Snooze } from 'holdfast'
-import { type InspectJobsOptions, inspectJobs } from 'holdfast/xstate'
+import { defineJob, type Holdfast, handle, RetryAfter, retry, Snooze } from 'holdfast'
+import { type InspectJobsOptions, inspectJobs, type JobInspector } from 'holdfast/xstate'
 import { expect, it } from 'vitest'
+import type { AnyMachineSnapshot } from 'xstate'
+import { PacedReader } from '#dist/src/actors/kernel/paced-reader.js'
 import { transitionsOf } from '#dist/src/admin/jobs/job-path.js'
-import { eventually } from '../../support/event.ts'
-import { claimOne, complete, put, release, requeue, sendAck } from '../../support/protocol.ts'
+import type { Backend } from '#dist/src/backends/backend.js'
+import { clientInternals } from '#dist/src/client/client-internals.js'
+import type { JobDefinition } from '#dist/src/core/job.js'
+import { JobFollower } from '#dist/src/integrations/xstate/jobs/job-follower.js'
+import { eventually, gate } from '../../support/event.ts'
+import {
+  claimOne,
+  complete,
+  dead,
+  definition,
+  put,
+  release,
+  requeue,
+  retryIn,
+  sendAck,
+} from '../../support/protocol.ts'
+import { expectValidSnapshots, snapshotsOf, socketInspector, storyOf } from '../../support/stately.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
 function follow(hf: Holdfast, options: InspectJobsOptions) {
@@ -47,6 +64,34 @@ async function expectPath(hf: Holdfast, id: string, expected: string): Promise<v
   )
 }
 
+/** Polls the queue only when the test asks, so that each poll has a known number of changes. */
+async function pollByHand(hf: Holdfast) {
+  const [states, notices]: [Record<string, unknown>, string[]] = [{}, []]
+  const next = new JobFollower({
+    reader: new PacedReader(clientInternals(hf).engine.backend),
+    report: (event) => {
+      if (event.type !== '@xstate.snapshot') return
+      const { status, value } = event.snapshot as AnyMachineSnapshot
+      states[event.actorRef.sessionId.replace('job:', '')] = status === 'stopped' ? status : value
+    },
+    notify: (message) => void (notices.includes(message) || notices.push(message)),
+  }).followQueue('default')
+  await next()
+  return { next, notices, states: () => ({ ...states }) }
+}
+
+/** Runs the next jobs, of which every tenth fails. Returns their states by id. */
+async function runJobs(raw: Backend, count: number): Promise<Record<string, string>> {
+  const states: Record<string, string> = {}
+  for (let index = 0; index < count; index += 1) {
+    const job = await claimOne(raw)
+    const state = index % 10 > 0 ? 'completed' : index % 20 > 0 ? 'dlq' : 'retry_wait'
+    await sendAck(raw, { completed: complete(job), dlq: dead(job), retry_wait: retryIn(job, 86_400_000) }[state])
+    states[job.id] = state
+  }
+  return states
+}
+
 export function jobInspectionSuite({ harness }: SuiteContext): void {
   it('shows a job that retries, snoozes, sleeps and is woken as one actor', async () => {
     const [hf, viewer] = [await harness().connect(), await harness().connect()]
@@ -76,7 +121,7 @@ export function jobInspectionSuite({ harness }: SuiteContext): void {
     }
     await hf.runUntilEmpty({ handlers: [order] })
     await expectNext('claim complete')
-    expect(live.actors()).toEqual([id])
+    expect(live.actors()).toEqual([id, 'rest', 'paid'])
     const error = { code: expect.any(String), message: 'declined' }
     expect(
       live
@@ -120,14 +165,160 @@ export function jobInspectionSuite({ harness }: SuiteContext): void {
     const [hf, raw] = [await harness().connect(), await harness().raw()]
     await put(raw)
     const running = await claimOne(raw)
-    await Promise.all(Array.from({ length: 60 }, () => hf.enqueue('task', 1)))
-    const { id } = await hf.enqueue('task', 1, { after: [running.id] })
+    await hf.enqueueMany(Array.from({ length: 60 }, () => ({ job: defineJob('task'), input: 1 })))
     const live = follow(hf, { queue: 'default' })
     await live.reaches(running.id, 'queue claim')
-    await eventually((see) => see(live.actors().length) === 51, 'the running and the 50 newest jobs')
-    await hf.remove(id)
-    await live.reaches(id, 'hold xstate.stop')
+    const failing = await claimOne(raw)
+    await sendAck(raw, retryIn(failing, 3_600_000))
+    await live.reaches(failing.id, 'queue claim retry')
+    await hf.remove(failing.id)
+    await live.reaches(failing.id, 'queue claim retry xstate.stop')
     await sendAck(raw, complete(running))
     await live.reaches(running.id, 'queue claim complete')
+    expect(live.actors()).toEqual([running.id, failing.id])
+  })
+
+  const backlogs: Record<string, (index: number) => Partial<JobDefinition>> = {
+    'in order of arrival': () => ({}),
+    'with priorities': (index) => ({ priority: Math.floor(index / 40) }),
+    'of a fair queue': (index) => ({ concurrencyKey: `tenant-${Math.floor(index / 130)}` }),
+  }
+  for (const [title, optionsOf] of Object.entries(backlogs))
+    it(`shows every short job that runs, and no job that only waits, behind a backlog ${title}`, async () => {
+      const [hf, raw] = [await harness().connect(), await harness().raw()]
+      if (title.includes('fair')) await hf.setPolicy('default', { fair: true })
+      await raw.call('job.enqueue', { jobs: Array.from({ length: 390 }, (_, index) => definition(optionsOf(index))) })
+      const polled = await pollByHand(hf)
+      const expected: Record<string, string> = {}
+      for (let round = 0; round < 6; round += 1) {
+        Object.assign(expected, await runJobs(raw, 40))
+        await polled.next()
+      }
+      expect(polled.states()).toEqual(expected)
+      expect(polled.notices).toEqual([])
+    })
+
+  it('shows old jobs that wake and finish behind many newer ones', async () => {
+    const [hf, raw] = [await harness().connect(), await harness().raw()]
+    const jobs = Array.from({ length: 130 }, (_, index) => definition({ delayMs: (index % 13 ? 9 : 1) * 3_600_000 }))
+    await raw.call('job.enqueue', { jobs: [...jobs, ...Array.from({ length: 120 }, () => definition())] })
+    await runJobs(raw, 120)
+    await harness().advance(60_000)
+    const polled = await pollByHand(hf)
+    const before = polled.states()
+    await harness().advance(3_600_000)
+    const expected = await runJobs(raw, 10)
+    await polled.next()
+    expect(polled.states()).toEqual({ ...before, ...expected })
+  })
+
+  it('shows a sample with all failures above 50 jobs per poll, and says so once', async () => {
+    const [hf, raw] = [await harness().connect(), await harness().raw()]
+    await raw.call('job.enqueue', { jobs: Array.from({ length: 400 }, () => definition()) })
+    const polled = await pollByHand(hf)
+    for (const shown of [50, 100]) {
+      const failures = Object.entries(await runJobs(raw, 150)).filter(([, state]) => state !== 'completed')
+      await polled.next()
+      expect(polled.states()).toMatchObject(Object.fromEntries(failures))
+      expect(Object.keys(polled.states())).toHaveLength(shown)
+    }
+    expect(polled.notices).toEqual([expect.stringContaining('a sample')])
+  })
+
+  it("shows a workflow's steps, retry, signal and sub-jobs in order over a WebSocket", async () => {
+    const [hf, viewer] = [await harness().connect(), await harness().connect()]
+    const [pack, label] = [defineJob<string, string>('pack'), defineJob<string, string>('label', { queue: 'print' })]
+    const order = defineJob<string, string>('order', { workflow: true })
+    let tries = 0
+    const handlers = [
+      handle(pack, async () => 'SECRET'),
+      handle(label, async () => 'SECRET'),
+      handle(order, async (_input, ctx) => {
+        await ctx.step('reserve', () => 'SECRET')
+        await ctx.step('charge', () => (++tries === 1 ? Promise.reject(new Error('declined')) : 'SECRET'), {
+          retry: retry.fixed(3, '1h'),
+        })
+        await ctx.waitFor('approved', { timeout: '9h' })
+        await ctx.invoke('pack', pack, 'SECRET')
+        await ctx.invoke('label', label, 'SECRET')
+        return ctx.step('ship', () => 'SECRET')
+      }),
+    ]
+    const { id } = await hf.enqueue(order, 'SECRET')
+    const live = await socketInspector()
+    const subscription = inspectJobs(viewer, { queue: 'default', poll: 10 }, live.inspect)
+    const run = () => hf.runUntilEmpty({ handlers, queues: ['default', 'print'] })
+    await run()
+    await live.shows('charge', 'backoff')
+    await harness().advance(3_600_001)
+    await run()
+    await live.shows('approved', 'waiting')
+    await hf.signal(id, 'approved', 'SECRET')
+    await harness().worker(hf, { handlers, queues: ['default', 'print'] })
+    await live.shows(id, 'completed')
+    subscription.unsubscribe()
+    const late = await socketInspector()
+    inspectJobs(viewer, { id }, late.inspect)
+    await late.shows(id, 'completed')
+
+    for (const { messages } of [live, late]) {
+      expectValidSnapshots(messages)
+      expect(JSON.stringify(messages)).not.toContain('SECRET')
+      const story = storyOf(messages).map((line) => line.replaceAll(id, 'order'))
+      expect(story.filter((line) => !/^(order|pack|label) gets (queue|claim|wait|due)$/.test(line))).toEqual([
+        'order is created',
+        ...['reserve is created by order', 'reserve gets complete'],
+        ...['charge is created by order', 'charge gets retry', 'charge gets due', 'charge gets complete'],
+        ...['approved is created by order', 'order gets signal.approved', 'approved gets complete'],
+        ...['pack', 'label'].flatMap((name) => [
+          `${name} is created by order`,
+          `${name} gets xstate.init from order`,
+          `${name} gets complete`,
+          `order gets xstate.done.actor.${name} from ${name}`,
+        ]),
+        ...['ship is created by order', 'ship gets complete', 'order gets complete'],
+      ])
+      const error = { code: expect.any(String), message: 'declined' }
+      expect(snapshotsOf(messages, 'charge')).toMatchObject([
+        { value: 'backoff', context: { tries: 1, backoffMs: 3_600_000, error } },
+        { value: 'running', context: { tries: 2, backoffMs: null } },
+        { value: 'completed', status: 'done', context: { tries: 2 } },
+      ])
+    }
+    expect(storyOf(late.messages).join(', ').replaceAll(id, 'order')).toContain(
+      'order gets wait, order gets signal.approved, order gets due, order gets claim, approved gets complete',
+    )
+  })
+
+  it('shows the steps of a running job, a fan-out that fails, and a wait that loses its race', async () => {
+    const hf = await harness().connect()
+    const resize = defineJob<number, number>('resize', { retry: retry.fixed(1, 0) })
+    const album = defineJob('album', { workflow: true })
+    const released = gate()
+    const handlers = [
+      handle(resize, async (size) => (size === 21 ? Promise.reject(new Error('too large')) : size)),
+      handle(album, async (_input, ctx) => {
+        await ctx.step('list', () => 1)
+        await ctx.step('slow', () => released.passed)
+        await Promise.race([ctx.waitFor('stop', { timeout: '1h' }), ctx.sleep('pause', 1)])
+        await ctx.invokeMany('sizes', resize, [...Array(22).keys()])
+      }),
+    ]
+    const { id } = await hf.enqueue(album, null, { maxAttempts: 1 })
+    const live = await socketInspector()
+    const notices: string[] = []
+    inspectJobs(hf, { id, poll: 10 }, { next: live.inspect.next, notice: (text) => notices.push(text) } as JobInspector)
+    await harness().worker(hf, { handlers, concurrency: 1 })
+    await live.shows('list', 'completed')
+    released.open()
+    await live.shows(id, 'dlq')
+    await eventually(() => snapshotsOf(live.messages, 'stop').at(-1)?.status === 'stopped', 'the open wait')
+    expectValidSnapshots(live.messages)
+    const ends = ['pause', 'sizes', 'sizes #1', 'sizes #21', 'sizes #22'].map(
+      (name) => snapshotsOf(live.messages, name).at(-1)?.value,
+    )
+    expect(ends).toEqual(['completed', 'failed', 'completed', undefined, 'dlq'])
+    expect(storyOf(live.messages)).toContain(`${id} gets xstate.error.actor.sizes #22 from sizes #22`)
+    expect(notices).toEqual([expect.stringContaining('fan-out')])
   })
 }
