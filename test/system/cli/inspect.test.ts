@@ -6,7 +6,7 @@ import type { StatelyInspectionEvent } from '@statelyai/inspect'
 import { connect, defineEvent, defineJob, handle } from 'holdfast'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { expect, it, onTestFinished } from 'vitest'
-import { createMachine, fromPromise } from 'xstate'
+import { createMachine, fromPromise, setup } from 'xstate'
 import { startCli, temporaryFolder } from '../../support/cli.ts'
 import { eventually } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
@@ -79,7 +79,7 @@ it("sends a workflow's steps and signals without their values", async () => {
 it("follows a machine's instance by name and key, without its context or the values of its events", async () => {
   const hf = await connect(url, { logger: silent })
   onTestFinished(() => hf.close())
-  const machine = createMachine({
+  const machine = setup({ actors: { charge: fromPromise(async () => 'SECRET') } }).createMachine({
     id: 'shop.cart',
     context: { card: 'SECRET' },
     initial: 'open',
@@ -91,7 +91,7 @@ it("follows a machine's instance by name and key, without its context or the val
           money: {
             initial: 'due',
             states: {
-              due: { invoke: { id: 'charge', src: fromPromise(async () => 'SECRET'), onDone: 'paid' } },
+              due: { invoke: { id: 'charge', src: 'charge', onDone: 'paid' } },
               paid: {},
             },
           },

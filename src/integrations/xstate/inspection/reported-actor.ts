@@ -41,7 +41,7 @@ export class ReportedActor {
     this.name = name
     this.#machine = machine
     this.#snapshot = machine.resolveState(initial)
-    const above = parent && parent.#target
+    const above = parent === undefined ? undefined : parent.#target
     const actorRef = createActor(machine, {
       id: name,
       snapshot: this.#snapshot,
@@ -57,7 +57,7 @@ export class ReportedActor {
   }
 
   receive(type: string, source?: ReportedActor): void {
-    const sourceRef = source && source.#target.actorRef
+    const sourceRef = source === undefined ? undefined : source.#target.actorRef
     this.report({ type: '@xstate.event', ...this.#target, sourceRef, event: { type } })
   }
 

@@ -62,10 +62,9 @@ export class InspectedStep {
   }
 
   apply(head: StepHead): void {
-    if (head.lost === true) return this.#take('lose')
-    this.#take('resume')
+    this.#take(head.lost === true ? 'lose' : 'resume')
     // Such a checkpoint only starts or repeats a wait.
-    if (head.outcome === 'open' && (head.lost === false || !isFailedTry(head))) return
+    if (head.outcome === 'open' && (head.lost !== undefined || !isFailedTry(head))) return
     this.#take('due', { tries: this.#tries + 1, backoffMs: null })
     this.#tries = head.tries ?? this.#tries
     const failure = head.failure && { error: errorOf(head.failure), ...(head.tries && { tries: head.tries }) }

@@ -86,7 +86,7 @@ export class QueueScanner {
       (job) => changedAt(job) >= previous.firstAt && this.#known.get(job.id)?.version !== versionOf(job),
     )
     const isShort = front.cursor === null && front.jobs.length <= SAMPLE_JOBS
-    const waiting = isShort ? front.jobs : []
+    const waiting = isShort ? front.jobs.map((job) => jobs.get(job.id) ?? job) : []
     const extras = this.#baseline === undefined ? [...recent, ...waiting, ...ran] : waiting
     const commit = (): void => {
       const createdFrom = front.cursor === null ? now : (front.jobs.at(-1)?.createdAt ?? 0)
