@@ -117,10 +117,12 @@ test('polls less often when slow reads have used up the read budget', async () =
   delays.set('job.list', 50)
   inspectJobs(client, { queue: 'default', poll: 10 }, observer)
   await pass(100_000)
-  const busyMs = 50 * calls.filter((type) => type === 'job.list').length
-  // The budget is 5 % of the time. The allowance and the last poll come on top.
+  calls.length = 0
+  await pass(100_000)
+  // A poll reads the front of the queue, and then four lists at once. The budget is 5 % of the time.
+  const busyMs = 2 * 50 * calls.filter((type) => type === 'schedule.list').length
   expect(busyMs).toBeGreaterThan(4_000)
-  expect(busyMs).toBeLessThanOrEqual(5_000 + 250 + 250)
+  expect(busyMs).toBeLessThanOrEqual(5_100)
 })
 
 test('reports an outage once, and then the transitions that it missed', async () => {

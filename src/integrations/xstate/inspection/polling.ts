@@ -11,6 +11,9 @@ import { caughtCode } from '../../../core/telemetry.ts'
 import type { DurableSubscription } from '../subscription.ts'
 import type { Report } from './reported-actor.ts'
 
+/** A long pause must not delay the exit of a process whose client has closed. */
+const CLOSE_CHECK_MS = 1_000
+
 /** An observer of inspection events, such as `inspector.inspect` of `@statelyai/inspect`. */
 export interface JobInspector {
   /** Receives each inspection event. If it throws, the subscription ends. */
@@ -44,6 +47,7 @@ export function startPolling(
   const notices = new Set<string>()
   let isActive = true
   let isFailing = false
+  let lastDurationMs = 0
   let timer: TimerHandle | undefined
 
   const unsubscribe = (): void => {
@@ -78,12 +82,21 @@ export function startPolling(
     return 'failed'
   }
   const poll = async (): Promise<void> => {
-    const status = await reader.inTurn(read, () => !isActive).catch(onReadError)
+    const startedAt = backend.clock.monotonic()
+    const status = await read().catch(onReadError)
+    const durationMs = backend.clock.monotonic() - startedAt
+    // One stalled poll must not freeze the page. Its cost is repaid by the pauses after later polls.
+    const pauseMs = reader.budget.pauseAfter(Math.min(durationMs, lastDurationMs))
+    lastDurationMs = durationMs
     isFailing = status === 'failed'
     if (!isActive) return
     if (status === 'ended') observer.complete?.()
     else if (status instanceof Error) onError(status)
-    else timer = timers.set(() => void poll().catch(log), pollMs)
+    else pollAfter(Math.max(pollMs, pauseMs))
+  }
+  const pollAfter = (ms: number): void => {
+    const partMs = Math.min(ms, CLOSE_CHECK_MS)
+    timer = timers.set(() => (ms > partMs && !backend.isClosed ? pollAfter(ms - partMs) : void poll().catch(log)), partMs)
   }
   return { ready: poll().catch(log), unsubscribe }
 }

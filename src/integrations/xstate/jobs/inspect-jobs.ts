@@ -25,7 +25,6 @@ export interface InspectJobsOptions {
 
 const OPTIONS = new Set(['id', 'queue', 'poll'])
 const POLL_MS_MIN = 10
-/** Only a read notices that the client has closed, so a long interval would delay the exit of the process. */
 const POLL_MS_MAX = 10_000
 
 /**

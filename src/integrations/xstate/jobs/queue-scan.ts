@@ -12,11 +12,14 @@ import { isTerminal, type JobId } from '../../../core/job.ts'
 
 /** The most jobs that one poll adds to the inspector. */
 export const SAMPLE_JOBS = 50
-const PAGE = { type: null, limit: 100, timeLimitMs: 50 } as const
-const PAGES_MAX = 10
+const PAGE_JOBS = 100
+/** In a queue that runs in order, the first job of a list is already older than the watched ones. */
+const FIRST_PAGE_JOBS = 10
+const LIST_TIME_LIMIT_MS = 50
+const LIST_JOBS_MAX = 1_000
 /** A change becomes visible when it is committed, which can be later than its timestamp. */
 const COMMIT_LAG_MS = 5_000
-/** In the order of a job's life, so that a job that moves between two reads is not missed. */
+/** In the order of a job's life, so that the later record of a job replaces the earlier one. */
 const LISTS: readonly Pick<ListQuery, 'states' | 'startedHint'>[] = [
   { states: ['running'] },
   { states: ['scheduled'], startedHint: true },
@@ -36,6 +39,11 @@ export interface Scan {
   readonly isComplete: boolean
   /** Call this once the jobs are reported. Otherwise the next scan finds them again. */
   commit(): void
+}
+
+interface ListPart {
+  readonly jobs: readonly StoredJob[]
+  readonly isComplete: boolean
 }
 
 interface Baseline {
@@ -69,12 +77,15 @@ export class QueueScanner {
   ) {}
 
   async scan(): Promise<Scan> {
-    const now = await storeTime({ backend: this.reader })
+    const [now, front] = await Promise.all([
+      storeTime({ backend: this.reader }),
+      this.#list({ states: UNFINISHED_STATES, isOldestFirst: true }, null, PAGE_JOBS),
+    ])
     const previous = this.#baseline ?? { firstAt: now, at: now, watched: [], createdFrom: Number.POSITIVE_INFINITY }
-    const front = await this.#list({ states: UNFINISHED_STATES, isOldestFirst: true }, null)
-    const jobs = new Map(front.jobs.map((job) => [job.id, job]))
-    let isComplete = true
-    for (const list of LISTS) isComplete = (await this.#readBack(list, previous.createdFrom, jobs)) && isComplete
+    // A job that moves from one list to another during these reads is found by the next scan.
+    const lists = await Promise.all(LISTS.map((list) => this.#readBack(list, previous.createdFrom)))
+    const jobs = new Map([front, ...lists].flatMap((list) => list.jobs).map((job) => [job.id, job]))
+    const isComplete = lists.every((list) => list.isComplete)
     for (const job of await this.readJobs(previous.watched.filter((id) => !jobs.has(id)))) jobs.set(job.id, job)
 
     const since = previous.at - COMMIT_LAG_MS
@@ -89,7 +100,7 @@ export class QueueScanner {
     const waiting = isShort ? front.jobs.map((job) => jobs.get(job.id) ?? job) : []
     const extras = this.#baseline === undefined ? [...recent, ...waiting, ...ran] : waiting
     const commit = (): void => {
-      const createdFrom = front.cursor === null ? now : (front.jobs.at(-1)?.createdAt ?? 0)
+      const createdFrom = front.cursor === null ? now - COMMIT_LAG_MS : (front.jobs.at(-1)?.createdAt ?? 0)
       this.#baseline = { firstAt: previous.firstAt, at: now, watched: front.jobs.map(({ id }) => id), createdFrom }
       for (const job of recent) this.#known.set(job.id, { version: versionOf(job), at: changedAt(job) })
       for (const [id, { at }] of this.#known) if (at < since) this.#known.delete(id)
@@ -97,21 +108,22 @@ export class QueueScanner {
     return { jobs, moved, extras, isComplete, commit }
   }
 
-  /** Adds the newest jobs of a list to `jobs`. Returns false if it has not reached the time `createdFrom`. */
-  async #readBack(list: (typeof LISTS)[number], createdFrom: number, jobs: Map<JobId, StoredJob>): Promise<boolean> {
+  /** Reads a list from its newest job back to the time `createdFrom`, within the limits. */
+  async #readBack(list: (typeof LISTS)[number], createdFrom: number): Promise<ListPart> {
+    const jobs: StoredJob[] = []
     let cursor: string | null = null
-    for (let count = 0; count < PAGES_MAX; count += 1) {
-      const page: Reply<'job.list'> = await this.#list(list, cursor)
-      for (const job of page.jobs) jobs.set(job.id, job)
+    for (let limit = this.#baseline === undefined ? PAGE_JOBS : FIRST_PAGE_JOBS; ; limit = PAGE_JOBS) {
+      const page: Reply<'job.list'> = await this.#list(list, cursor, limit)
+      jobs.push(...page.jobs)
       cursor = page.cursor
-      if (cursor === null || (page.jobs.at(-1)?.createdAt ?? createdFrom) < createdFrom) return true
-      // The store has reached its time limit.
-      if (page.jobs.length < PAGE.limit) break
+      const isComplete = cursor === null || (page.jobs.at(-1)?.createdAt ?? createdFrom) < createdFrom
+      // A short page means that the store has reached its time limit.
+      if (isComplete || page.jobs.length < limit || jobs.length >= LIST_JOBS_MAX) return { jobs, isComplete }
     }
-    return false
   }
 
-  #list(filter: Pick<ListQuery, 'states' | 'isOldestFirst'>, cursor: string | null): Promise<Reply<'job.list'>> {
-    return this.reader.ask('job.list', { ...PAGE, ...filter, queue: this.queue, cursor })
+  #list(filter: Pick<ListQuery, 'states' | 'isOldestFirst'>, cursor: string | null, limit: number): Promise<Reply<'job.list'>> {
+    const { queue } = this
+    return this.reader.ask('job.list', { ...filter, queue, type: null, cursor, limit, timeLimitMs: LIST_TIME_LIMIT_MS })
   }
 }
