@@ -96,7 +96,10 @@ export function startPolling(
   }
   const pollAfter = (ms: number): void => {
     const partMs = Math.min(ms, CLOSE_CHECK_MS)
-    timer = timers.set(() => (ms > partMs && !backend.isClosed ? pollAfter(ms - partMs) : void poll().catch(log)), partMs)
+    timer = timers.set(
+      () => (ms > partMs && !backend.isClosed ? pollAfter(ms - partMs) : void poll().catch(log)),
+      partMs,
+    )
   }
   return { ready: poll().catch(log), unsubscribe }
 }

@@ -122,7 +122,11 @@ export class QueueScanner {
     }
   }
 
-  #list(filter: Pick<ListQuery, 'states' | 'isOldestFirst'>, cursor: string | null, limit: number): Promise<Reply<'job.list'>> {
+  #list(
+    filter: Pick<ListQuery, 'states' | 'isOldestFirst'>,
+    cursor: string | null,
+    limit: number,
+  ): Promise<Reply<'job.list'>> {
     const { queue } = this
     return this.reader.ask('job.list', { ...filter, queue, type: null, cursor, limit, timeLimitMs: LIST_TIME_LIMIT_MS })
   }
