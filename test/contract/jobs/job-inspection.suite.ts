@@ -2,9 +2,10 @@
 import { createInspector, type StatelyInspectionEvent } from '@statelyai/inspect'
 import { defineJob, type Holdfast, handle, RetryAfter, retry, Snooze } from 'holdfast'
 import { type InspectJobsOptions, inspectJobs, type JobInspector } from 'holdfast/xstate'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { AnyMachineSnapshot } from 'xstate'
 import { PacedReader } from '#dist/src/actors/kernel/paced-reader.js'
+import { readBudgetOf } from '#dist/src/actors/kernel/read-budget.js'
 import { transitionsOf } from '#dist/src/admin/jobs/job-path.js'
 import type { Backend } from '#dist/src/backends/backend.js'
 import { clientInternals } from '#dist/src/client/client-internals.js'
@@ -25,10 +26,16 @@ import {
 import { expectValidSnapshots, snapshotsOf, socketInspector, storyOf } from '../../support/stately.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
+/** A busy test machine would use up the read budget, which has its own test in virtual time. */
+function inspectUnpaced(hf: Holdfast, options: InspectJobsOptions, inspector: JobInspector) {
+  vi.spyOn(readBudgetOf(clientInternals(hf).engine.backend), 'pauseAfter').mockReturnValue(0)
+  return inspectJobs(hf, { poll: 20, ...options }, inspector)
+}
+
 function follow(hf: Holdfast, options: InspectJobsOptions) {
   const messages: StatelyInspectionEvent[] = []
   const { inspect } = createInspector({ send: (message) => messages.push(message) })
-  const subscription = inspectJobs(hf, { poll: 10, ...options }, inspect)
+  const subscription = inspectUnpaced(hf, options, inspect as JobInspector)
   const moves = (id: string) =>
     messages.flatMap((each) =>
       each.type === '@xstate.snapshot' && each.sessionId === `job:${id}`
@@ -246,7 +253,7 @@ export function jobInspectionSuite({ harness }: SuiteContext): void {
     ]
     const { id } = await hf.enqueue(order, 'SECRET')
     const live = await socketInspector()
-    const subscription = inspectJobs(viewer, { queue: 'default', poll: 10 }, live.inspect)
+    const subscription = inspectUnpaced(viewer, { queue: 'default' }, live.inspect as JobInspector)
     const run = () => hf.runUntilEmpty({ handlers, queues: ['default', 'print'] })
     await run()
     await live.shows('charge', 'backoff')
@@ -307,7 +314,7 @@ export function jobInspectionSuite({ harness }: SuiteContext): void {
     const { id } = await hf.enqueue(album, null, { maxAttempts: 1 })
     const live = await socketInspector()
     const notices: string[] = []
-    inspectJobs(hf, { id, poll: 10 }, { next: live.inspect.next, notice: (text) => notices.push(text) } as JobInspector)
+    inspectUnpaced(hf, { id }, { next: live.inspect.next, notice: (text) => notices.push(text) } as JobInspector)
     await harness().worker(hf, { handlers, concurrency: 1 })
     await live.shows('list', 'completed')
     released.open()
