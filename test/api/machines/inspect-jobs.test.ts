@@ -5,13 +5,16 @@ import { inspectJobs } from 'holdfast/xstate'
 import { pino } from 'pino'
 import { expect, test, vi } from 'vitest'
 import { transitionsOf } from '#dist/src/admin/jobs/job-path.js'
+import type { Backend } from '#dist/src/backends/backend.js'
 import { openClient } from '#dist/src/client/client.js'
 import type { JobInspection } from '#dist/src/core/machine-shape.js'
 import { toStatelyMessage } from '#dist/src/integrations/xstate/jobs/stately-message.js'
 import { eventually } from '../../support/event.ts'
 import { over } from '../../support/faulty-backend.ts'
 import {
+  claim,
   claimOne,
+  complete,
   dead,
   definition,
   history,
@@ -123,6 +126,43 @@ test('polls less often when slow reads have used up the read budget', async () =
   const busyMs = 2 * 50 * calls.filter((type) => type === 'schedule.list').length
   expect(busyMs).toBeGreaterThan(4_000)
   expect(busyMs).toBeLessThanOrEqual(5_100)
+})
+
+/** Completes the next jobs. */
+async function finish(store: Backend, limit: number): Promise<void> {
+  const acks = (await claim(store, { limit })).map((job) => complete(job))
+  await store.call('job.ackAndClaim', { acks, claims: [], resend: false })
+}
+
+test.each([
+  ['one batch that has partly run', 2_000, 0, 5],
+  ['a short queue whose completed jobs exceed the sample', 0, 600, 6],
+])('reads few pages of %s', async (_title, backlog, burst, pages) => {
+  const { client, store, calls, observer, pass } = await setUp()
+  const add = (length: number) => store.call('job.enqueue', { jobs: Array.from({ length }, () => definition()) })
+  await add(600 + backlog)
+  await finish(store, 600)
+  inspectJobs(client, { queue: 'default' }, observer)
+  await pass(500)
+  await add(burst + 5)
+  await finish(store, burst + 5)
+  calls.length = 0
+  await pass(1_000)
+  expect(calls.filter((type) => type === 'job.list')).toHaveLength(pages)
+})
+
+test('does not slow down for the latency of a distant store', async () => {
+  const { client, calls, observer, pass, delays } = await setUp()
+  const latencyMs = 30
+  delays
+    .set('store.health', latencyMs)
+    .set('schedule.list', latencyMs)
+    .set('job.list', 3 * latencyMs)
+  inspectJobs(client, { queue: 'default' }, observer)
+  await pass(60_000)
+  calls.length = 0
+  await pass(50 * (1_000 + 6 * latencyMs))
+  expect(calls.filter((type) => type === 'schedule.list')).toHaveLength(50)
 })
 
 test('reports an outage once, and then the transitions that it missed', async () => {

@@ -13,6 +13,7 @@ import type { JobDefinition } from '#dist/src/core/job.js'
 import { JobFollower } from '#dist/src/integrations/xstate/jobs/job-follower.js'
 import { eventually, gate } from '../../support/event.ts'
 import {
+  claim,
   claimOne,
   complete,
   dead,
@@ -26,7 +27,7 @@ import {
 import { expectValidSnapshots, snapshotsOf, socketInspector, storyOf } from '../../support/stately.ts'
 import type { SuiteContext } from '../../support/suites/harness.ts'
 
-/** A busy test machine would use up the read budget, which has its own test in virtual time. */
+/** A busy test machine would use up the read budget, which has its own tests in virtual time. */
 function inspectUnpaced(hf: Holdfast, options: InspectJobsOptions, inspector: JobInspector) {
   vi.spyOn(readBudgetOf(clientInternals(hf).engine.backend), 'pauseAfter').mockReturnValue(0)
   return inspectJobs(hf, { poll: 20, ...options }, inspector)
@@ -90,12 +91,13 @@ async function pollByHand(hf: Holdfast) {
 /** Runs the next jobs, of which every tenth fails. Returns their states by id. */
 async function runJobs(raw: Backend, count: number): Promise<Record<string, string>> {
   const states: Record<string, string> = {}
-  for (let index = 0; index < count; index += 1) {
-    const job = await claimOne(raw)
+  const acks = (await claim(raw, { limit: count })).map((job, index) => {
     const state = index % 10 > 0 ? 'completed' : index % 20 > 0 ? 'dlq' : 'retry_wait'
-    await sendAck(raw, { completed: complete(job), dlq: dead(job), retry_wait: retryIn(job, 86_400_000) }[state])
     states[job.id] = state
-  }
+    return { completed: complete(job), dlq: dead(job), retry_wait: retryIn(job, 86_400_000) }[state]
+  })
+  expect(acks).toHaveLength(count)
+  await raw.call('job.ackAndClaim', { acks, claims: [], resend: false })
   return states
 }
 

@@ -1,12 +1,16 @@
 /** The events that `holdfast inspect` sends to the inspector's page. */
+import { randomBytes } from 'node:crypto'
 import { get } from 'node:http'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { StatelyInspectionEvent } from '@statelyai/inspect'
 import { connect, defineEvent, defineJob, handle } from 'holdfast'
+import { fileBlobs } from 'holdfast/blobs'
+import { encryption } from 'holdfast/encryption'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import { expect, it, onTestFinished } from 'vitest'
 import { createMachine, fromPromise, setup } from 'xstate'
+import { approvalSignal } from '#dist/src/core/approvals.js'
 import { startCli, temporaryFolder } from '../../support/cli.ts'
 import { eventually } from '../../support/event.ts'
 import { silent } from '../../support/silent.ts'
@@ -59,11 +63,13 @@ it("sends a workflow's steps and signals without their values", async () => {
   const handler = handle(order, async (_input, ctx) => {
     await ctx.step('charge', () => 'SECRET')
     await ctx.waitFor('approved', { timeout: '1h' })
+    await ctx.waitFor('tool:refund:1:approval', { signal: approvalSignal('SECRET'), timeout: '1h' })
     await ctx.waitForEvent(shipped, 'SECRET', { timeout: '1h' })
     return 'SECRET'
   })
   const { id } = await hf.enqueue(order, 'SECRET', { metadata: { note: 'SECRET' } })
   await hf.signal(id, 'approved', 'SECRET')
+  await hf.signal(id, approvalSignal('SECRET'), 'SECRET')
   await hf.worker({ handlers: [handler] })
   const { messages, lines, shows } = await startInspect(id)
   await shows('shipped', 'waiting')
@@ -130,6 +136,28 @@ it("follows a machine's instance by name and key, without its context or the val
   await actor.start()
   await shows('cart', 'open')
   expect(storyOf(messages).filter((line) => line === 'cart is created')).toHaveLength(2)
+  expect(lines.join()).not.toContain('SECRET')
+})
+
+it.each([
+  ['encrypted', { codec: encryption({ current: 'a', keys: { a: Buffer.alloc(32, 1) } }) }, 1],
+  ['large', { blobs: fileBlobs(temporaryFolder()) }, 300_000],
+])('shows the states of an instance that is %s, without access to its data', async (name, options, bytes) => {
+  const hf = await connect(url, { logger: silent, ...options })
+  onTestFinished(() => hf.close())
+  const context = { card: 'SECRET', photo: randomBytes(bytes).toString('base64') }
+  const states = { open: { on: { PAY: 'paid' } }, paid: { type: 'final' } } as const
+  const definition = defineMachine(name, createMachine({ context, initial: 'open', states }))
+  await hf.worker({ handlers: [handleMachine(definition)] })
+  const actor = durableActor(hf, definition, 'SECRET')
+  await actor.start()
+  await actor.waitFor((snapshot) => snapshot.matches('open'))
+  const { messages, lines, shows } = await startInspect(name, 'SECRET')
+  await shows(name, 'open')
+  await actor.send({ type: 'PAY', card: 'SECRET' })
+  await shows(name, 'paid')
+  expectValidSnapshots(messages)
+  expect(lines.filter((line) => line.includes('shows no events'))).toHaveLength(1)
   expect(lines.join()).not.toContain('SECRET')
 })
 

@@ -1,5 +1,6 @@
 /** Runs the polls of one inspection within the client's read budget, and delivers their results to its observer. */
 import type { Inspect } from '../../../actors/attempt/lifecycle.ts'
+import type { BackendActor } from '../../../actors/kernel/backend-actor.ts'
 import { PacedReader } from '../../../actors/kernel/paced-reader.ts'
 import type { Holdfast } from '../../../client/client.ts'
 import { clientInternals } from '../../../client/client-internals.ts'
@@ -13,6 +14,11 @@ import type { Report } from './reported-actor.ts'
 
 /** A long pause must not delay the exit of a process whose client has closed. */
 const CLOSE_CHECK_MS = 1_000
+/**
+ * A store answers one read with several requests in a row, such as a search and then its rows. Their latency does not
+ * load the store, and would use up the budget of a distant client.
+ */
+const ROUND_TRIPS = 3
 
 /** An observer of inspection events, such as `inspector.inspect` of `@statelyai/inspect`. */
 export interface JobInspector {
@@ -27,7 +33,8 @@ export interface JobInspector {
 }
 
 export interface InspectionHost {
-  readonly reader: PacedReader
+  /** Charges each read to the client's read budget. */
+  readonly reader: Pick<BackendActor, 'ask'> & { spend<T>(read: () => Promise<T>): Promise<T> }
   readonly report: Report
   /** Tells the user what the inspector leaves out. A repeated message is ignored. */
   readonly notify: (message: string) => void
@@ -43,7 +50,11 @@ export function startPolling(
   createPoll: (host: InspectionHost) => Poll,
 ): DurableSubscription {
   const { backend, timers, warn } = clientInternals(hf).engine
-  const reader = new PacedReader(backend)
+  const paced = new PacedReader(backend)
+  const reader: InspectionHost['reader'] = {
+    spend: (read) => paced.spend(read, ROUND_TRIPS),
+    ask: (type, request) => reader.spend(() => backend.ask(type, request)),
+  }
   const notices = new Set<string>()
   let isActive = true
   let isFailing = false
@@ -86,7 +97,7 @@ export function startPolling(
     const status = await read().catch(onReadError)
     const durationMs = backend.clock.monotonic() - startedAt
     // One stalled poll must not freeze the page. Its cost is repaid by the pauses after later polls.
-    const pauseMs = reader.budget.pauseAfter(Math.min(durationMs, lastDurationMs))
+    const pauseMs = paced.budget.pauseAfter(Math.min(durationMs, lastDurationMs))
     lastDurationMs = durationMs
     isFailing = status === 'failed'
     if (!isActive) return

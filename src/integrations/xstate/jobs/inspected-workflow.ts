@@ -1,5 +1,6 @@
 /** Reports the steps, waits, signals and sub-jobs of one job, in the order of their checkpoints. */
 import type { StoredJob } from '../../../backends/protocol/index.ts'
+import { isApprovalSignal } from '../../../core/approvals.ts'
 import { addressInSignal, isEventSignal, splitAddress } from '../../../core/event-names.ts'
 import type { JobId } from '../../../core/job.ts'
 import { isFailedTry, type StepHead, type SubJobsHead } from '../../../rules/steps/checkpoint.ts'
@@ -118,8 +119,10 @@ export class InspectedWorkflow {
     const signal = this.#signals.get(name)
     if (signal == null || outcome !== 'done') return
     this.#signals.set(name, null)
+    // These signals contain the id with which a caller answers the wait.
+    const label = labelOf(isCallbackName(signal) || isApprovalSignal(signal) ? name : signal)
     // Without the prefix, a signal named `cancel` would look like a transition of the job machine.
-    this.job.receive(`signal.${labelOf(isCallbackName(signal) ? name : signal)}`)
+    this.job.receive(`signal.${label}`)
   }
 
   #callOf(name: string, head: SubJobsHead): Call {

@@ -4,11 +4,11 @@
  * therefore watches the oldest unfinished jobs by id. Every other job that can have run is newer than those, and the
  * lists are read back to that time.
  */
-import type { PacedReader } from '../../../actors/kernel/paced-reader.ts'
 import { storeTime } from '../../../actors/kernel/store-reads.ts'
 import type { ListQuery, Reply, StoredJob } from '../../../backends/protocol/index.ts'
 import { UNFINISHED_STATES } from '../../../client/jobs/list-pages.ts'
 import { isTerminal, type JobId } from '../../../core/job.ts'
+import type { InspectionHost } from '../inspection/polling.ts'
 
 /** The most jobs that one poll adds to the inspector. */
 export const SAMPLE_JOBS = 50
@@ -46,14 +46,19 @@ interface ListPart {
   readonly isComplete: boolean
 }
 
+/** The jobs of one batch have the same creation time, and their ids ascend. */
+type Age = Pick<StoredJob, 'createdAt' | 'id'>
+
 interface Baseline {
   readonly firstAt: number
   readonly at: number
   readonly watched: readonly JobId[]
-  /** No unfinished job outside of `watched` was created before this time. */
-  readonly createdFrom: number
+  /** Every unfinished job outside of `watched` is newer than this. */
+  readonly horizon: Age
 }
 
+const ageAt = (createdAt: number): Age => ({ createdAt, id: '' })
+const isNewer = (a: Age, b: Age): boolean => (a.createdAt === b.createdAt ? a.id > b.id : a.createdAt > b.createdAt)
 const versionOf = ({ state, leaseEpoch }: StoredJob): string => `${state} ${leaseEpoch}`
 const hasRun = ({ state, leaseEpoch }: StoredJob): boolean => leaseEpoch !== null || isTerminal(state)
 
@@ -72,7 +77,7 @@ export class QueueScanner {
 
   constructor(
     private readonly queue: string,
-    private readonly reader: PacedReader,
+    private readonly reader: InspectionHost['reader'],
     private readonly readJobs: (ids: readonly JobId[]) => Promise<readonly StoredJob[]>,
   ) {}
 
@@ -81,9 +86,9 @@ export class QueueScanner {
       storeTime({ backend: this.reader }),
       this.#list({ states: UNFINISHED_STATES, isOldestFirst: true }, null, PAGE_JOBS),
     ])
-    const previous = this.#baseline ?? { firstAt: now, at: now, watched: [], createdFrom: Number.POSITIVE_INFINITY }
+    const previous = this.#baseline ?? { firstAt: now, at: now, watched: [], horizon: ageAt(Number.POSITIVE_INFINITY) }
     // A job that moves from one list to another during these reads is found by the next scan.
-    const lists = await Promise.all(LISTS.map((list) => this.#readBack(list, previous.createdFrom)))
+    const lists = await Promise.all(LISTS.map((list) => this.#readBack(list, previous)))
     const jobs = new Map([front, ...lists].flatMap((list) => list.jobs).map((job) => [job.id, job]))
     const isComplete = lists.every((list) => list.isComplete)
     for (const job of await this.readJobs(previous.watched.filter((id) => !jobs.has(id)))) jobs.set(job.id, job)
@@ -100,25 +105,30 @@ export class QueueScanner {
     const waiting = isShort ? front.jobs.map((job) => jobs.get(job.id) ?? job) : []
     const extras = this.#baseline === undefined ? [...recent, ...waiting, ...ran] : waiting
     const commit = (): void => {
-      const createdFrom = front.cursor === null ? now - COMMIT_LAG_MS : (front.jobs.at(-1)?.createdAt ?? 0)
-      this.#baseline = { firstAt: previous.firstAt, at: now, watched: front.jobs.map(({ id }) => id), createdFrom }
+      const horizon = front.cursor === null ? ageAt(now - COMMIT_LAG_MS) : (front.jobs.at(-1) ?? ageAt(0))
+      this.#baseline = { firstAt: previous.firstAt, at: now, watched: front.jobs.map(({ id }) => id), horizon }
       for (const job of recent) this.#known.set(job.id, { version: versionOf(job), at: changedAt(job) })
       for (const [id, { at }] of this.#known) if (at < since) this.#known.delete(id)
     }
     return { jobs, moved, extras, isComplete, commit }
   }
 
-  /** Reads a list from its newest job back to the time `createdFrom`, within the limits. */
-  async #readBack(list: (typeof LISTS)[number], createdFrom: number): Promise<ListPart> {
+  /** Reads a list from its newest job back to the horizon, within the limits. */
+  async #readBack(list: (typeof LISTS)[number], { at, horizon }: Baseline): Promise<ListPart> {
     const jobs: StoredJob[] = []
     let cursor: string | null = null
     for (let limit = this.#baseline === undefined ? PAGE_JOBS : FIRST_PAGE_JOBS; ; limit = PAGE_JOBS) {
       const page: Reply<'job.list'> = await this.#list(list, cursor, limit)
       jobs.push(...page.jobs)
       cursor = page.cursor
-      const isComplete = cursor === null || (page.jobs.at(-1)?.createdAt ?? createdFrom) < createdFrom
+      const last = page.jobs.at(-1)
+      const isComplete = cursor === null || (last !== undefined && !isNewer(last, horizon))
+      // Completed jobs come last in a sample, so more of them would not be shown.
+      const fillsSample =
+        jobs.filter((job) => job.state === 'completed' && (job.finishedAt ?? 0) > at).length > SAMPLE_JOBS
       // A short page means that the store has reached its time limit.
-      if (isComplete || page.jobs.length < limit || jobs.length >= LIST_JOBS_MAX) return { jobs, isComplete }
+      if (isComplete || fillsSample || page.jobs.length < limit || jobs.length >= LIST_JOBS_MAX)
+        return { jobs, isComplete }
     }
   }
 
