@@ -3,7 +3,7 @@
 import { connect, defineJob, retry } from 'holdfast'
 import { inPython } from 'holdfast/python'
 
-const embed = defineJob('text.embed', { timeout: '1m', retry: retry.none() })
+const embed = defineJob('text.embed', { timeout: '1m', retry: retry.onCrash() })
 
 const hf = await connect('memory:')
 const texts = ['a durable job queue', 'a durable queue', '', 'fresh bread']

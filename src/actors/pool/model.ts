@@ -25,6 +25,8 @@ export interface Model {
   /** Called when `loadedCount`, `pendingCount` or `overlap` has changed. */
   onChange: () => void
   pin(change: 1 | -1): void
+  /** Only for a model that can overlap. False keeps `overlap` at 1. */
+  readonly allowOverlap?: ((isAllowed: boolean) => void) | undefined
   /**
    * Loads another copy, and evicts idle copies of other models to make room. Resolves with null on success. A retry
    * also accepts the `refused` devices.

@@ -3,9 +3,11 @@ import { defineJob, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
 import { eventsOf } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
-import { job, TORCH, useScene } from './scene.ts'
+import { TORCH, useScene } from './scene.ts'
 
-const scene = useScene()
+/** Last attempts form no line. */
+const job = defineJob<unknown, unknown>('predict', { retry: retry.onCrash(2) })
+const scene = useScene(job)
 
 describe.each([
   ['single jobs', {}, 'def predict(model, input): return work(input)'],
@@ -59,7 +61,7 @@ def work(input):
   })
 
   it('does not count the time in line towards a timeout', async () => {
-    const hurried = defineJob('hurried', { timeout: '2s', progressTimeout: '2s', retry: retry.none() })
+    const hurried = defineJob('hurried', { timeout: '2s', progressTimeout: '2s', retry: retry.onCrash(2) })
     const work = 'def work(input):\n    if input == "first": note("begin"); time.sleep(3)\n    return input'
     await scene.work(`${IN_LINE}\n${work}`, options, [job, hurried])
     await scene.run('quick')
@@ -84,6 +86,21 @@ def work(input):
     expect(new Set((await outcomes).map(({ output }) => output)).size).toBe(2)
   })
 
+  it('leaves jobs with one attempt in the store, where a crash of the worker cannot dead-letter them', async () => {
+    const once = defineJob('once', { retry: retry.none() })
+    const code = `${predict}
+def work(input):
+    note(f"begin {input}")
+    if input == "first": wait_for("begin second")
+    return os.getpid()`
+    await scene.work(code, options, [once])
+    await scene.run('quick', once)
+    const outcomes = scene.runAll(['first', 'second'], once)
+    await scene.noted('begin first')
+    await scene.work(code, options, [once])
+    expect(new Set((await outcomes).map(({ output }) => output)).size).toBe(2)
+  })
+
   it('uses a free device instead of the line', async () => {
     const file = scene.model(`${predict}
 def work(input):
@@ -98,7 +115,7 @@ def work(input):
 })
 
 it('charges no attempt to a job in line behind a job that is killed after its timeout', async () => {
-  const hurried = defineJob('hurried', { timeout: '2s', retry: retry.none() })
+  const hurried = defineJob('hurried', { timeout: '2s', retry: retry.onCrash(2) })
   const file = scene.model(`def prepare(model, input):
     note(f"prepare {input}")
     if input == "stuck": wait_for("never")

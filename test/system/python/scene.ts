@@ -30,6 +30,8 @@ class Scene {
   folder = ''
   python = ''
 
+  constructor(readonly job: JobContract) {}
+
   write(name: string, text: string | Buffer): string {
     writeFileSync(join(this.folder, name), text)
     return join(this.folder, name)
@@ -39,12 +41,12 @@ class Scene {
     return this.write('model.py', `${PRELUDE}${code}\n`)
   }
 
-  handler(file: string, options: PythonOptions = {}, definition: JobContract = job) {
+  handler(file: string, options: PythonOptions = {}, definition: JobContract = this.job) {
     return inPython(definition, file, { python: this.python, needs: { gpu: 1 }, ...options })
   }
 
   /** Starts a worker with one device. */
-  work(code: string, options: PythonOptions = {}, definitions: readonly JobContract[] = [job]) {
+  work(code: string, options: PythonOptions = {}, definitions: readonly JobContract[] = [this.job]) {
     const file = this.model(code)
     const handlers = definitions.map((definition) => this.handler(file, options, definition))
     return this.hf.worker({ resources: { gpu: ['3'] }, handlers })
@@ -64,7 +66,7 @@ class Scene {
   }
 
   /** Enqueues the jobs at once, and waits for all of them. */
-  async runAll(inputs: readonly unknown[], definition: JobContract = job) {
+  async runAll(inputs: readonly unknown[], definition: JobContract = this.job) {
     const handles = await this.hf.enqueueMany(inputs.map((input) => ({ job: definition, input })))
     return Promise.all(
       handles.map(async (handle) => {
@@ -75,15 +77,15 @@ class Scene {
     )
   }
 
-  async run(input: unknown, definition: JobContract = job) {
+  async run(input: unknown, definition: JobContract = this.job) {
     const [outcome] = await this.runAll([input], definition)
     if (outcome === undefined) throw new Error('no job was enqueued')
     return outcome
   }
 }
 
-export function useScene(): Scene {
-  const scene = new Scene()
+export function useScene(definition: JobContract = job): Scene {
+  const scene = new Scene(definition)
   beforeEach(async () => {
     requireLinux('Python models')
     scene.python = process.env.HOLDFAST_TEST_PYTHON ?? (await service('python')).program

@@ -7,11 +7,11 @@
  * because it still uses them.
  */
 
-import { type PrefetchMode, prefetchModeOf } from '../../../backends/prefetch-rules.ts'
+import { isLastChance, type PrefetchMode, prefetchModeOf } from '../../../backends/prefetch-rules.ts'
 import type { Claim, ClaimResult } from '../../../backends/protocol/index.ts'
 import { queueMicrotask } from '../../../core/clock.ts'
 import { fromUnits } from '../../../definitions/resources.ts'
-import type { AttemptEnvironment } from '../../attempt/attempt.ts'
+import { type AttemptEnvironment, crashCountsOf } from '../../attempt/attempt.ts'
 import type { JobActor } from '../../attempt/job-actor.ts'
 import type { ClaimPlan, Collaborator, PrefetchSize, StartLimits } from '../../dispatch/collaborators.ts'
 import type { Dispatcher } from '../../dispatch/dispatcher.ts'
@@ -207,6 +207,7 @@ export class Admission implements Collaborator, StartLimits {
     const [jobIds, model] = [actors.map(({ job }) => job.id), this.capacity.models.get(handler)]
     const hold = { handler, since, jobIds, model, userCount: actors.length, hasBegun: false, devices: null }
     model?.pin(1)
+    model?.allowOverlap?.(actors.every((actor) => this.#mayWaitInLine(actor)))
     this.capacity.take(hold)
     for (const actor of actors) this.#holds.set(actor, hold)
   }
@@ -327,6 +328,14 @@ export class Admission implements Collaborator, StartLimits {
   /** Jobs beyond a handler's own `concurrency` stay in the store, unless the application has set `prefetch`. */
   #prefetchesFor(handler: AnyHandler): boolean {
     return this.#options.prefetchMode === 'lastAttempts' || !this.capacity.demandOf(handler).has(handler)
+  }
+
+  /**
+   * A crash of the worker charges the jobs in a model's line, as it does prefetched ones, and would dead-letter a last
+   * attempt. A claim cannot leave those out, so the latest jobs of the model stand for its next ones.
+   */
+  #mayWaitInLine({ env, job }: JobActor): boolean {
+    return this.#options.prefetchMode === 'lastAttempts' || !isLastChance(crashCountsOf(env, job))
   }
 
   #endWait(actor: JobActor): void {
