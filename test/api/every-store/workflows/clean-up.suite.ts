@@ -2,6 +2,7 @@
 // Guarantees: F23, F25, V9.
 import { defineJob, type Holdfast, handle, PermanentError } from 'holdfast'
 import { describe, expect, it } from 'vitest'
+import { CHILDREN_MAX } from '#dist/src/backends/protocol/index.js'
 import { codeOf } from '../../../support/event.ts'
 import { alert, KEY, openShop } from '../../../support/outage-shop.ts'
 import type { SuiteContext } from '../../../support/suites/harness.ts'
@@ -71,6 +72,23 @@ export function cleanUpSuite({ harness }: SuiteContext): void {
       expect(await child.result()).toEqual([1, 2, 3])
       await hf.purge('default', { state: 'completed' })
       expect(await hf.count({ queue: 'default' })).toBe(0)
+    })
+
+    it('is found among many parents, and behind a full page of finished children', async () => {
+      const [hf, job] = [await harness().connect({ keepCompleted: 'forever' }), defineJob('part')]
+      const child = (after: string, delay = 0) => ({ job, input: null, options: { after, delay } })
+      const names = Array.from({ length: 60 }, (_, index) => `parent-${index}`)
+      const parents = await hf.enqueueMany([
+        ...names.map((as) => ({ job, input: null, as })),
+        ...names.map((name, index) => child(name, index === 55 ? 3_600_000 : 0)),
+        ...Array.from({ length: CHILDREN_MAX }, () => child('parent-0')),
+      ])
+      // Children are listed in the order of their ids, which start with the queue.
+      await hf.enqueue(job, null, { after: parents[0], queue: 'later' })
+      await hf.runUntilEmpty({ handlers: [handle(job, () => 1)], concurrency: 100 })
+      await hf.purge('default', { state: 'completed' })
+      const { jobs } = await hf.list({ state: 'completed', order: 'oldest' })
+      expect(jobs.map(({ id }) => id)).toEqual([parents[0]?.id, parents[55]?.id])
     })
 
     it('is erased together with that child by one purge of all states', async () => {
