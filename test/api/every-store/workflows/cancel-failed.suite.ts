@@ -60,6 +60,18 @@ export function cancelFailedSuite({ harness }: SuiteContext): void {
       expect(shop.ledger).toEqual(['charge A', `${onDead.type} A`])
     })
 
+    it('refunds an order that a fallback has paid, although that ran in a catch block', async () => {
+      const [hf, shop] = [await harness().connect(), openShop()]
+      const { fulfil } = shop
+      shop.fulfil = (name, ctx) =>
+        ctx.step('voucher', () => Promise.reject(new PermanentError('expired'))).catch(() => fulfil(name, ctx))
+      const { id } = await hf.enqueue(shop.order, 'A')
+      await shop.fail(hf)
+      await hf.cancel(id)
+      await shop.run(hf)
+      expect(shop.ledger).toEqual(REFUNDED)
+    })
+
     it('does not run onCancelled after a step in a catch block', async () => {
       const [hf, shop] = [await harness().connect(), openShop()]
       const { fulfil } = shop
