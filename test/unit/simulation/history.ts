@@ -2,9 +2,10 @@
  * The history of a run, as facts in the order in which the store applied them. The memory store is atomic, so this
  * order is a linearization. Facts are derived from the messages, not from the store's state.
  */
-import { isClosure } from '#dist/src/core/origin.js'
+
 import type { Ack, AckResult, MessageType, PauseChange, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import type { JobId, JobState, LeaseToken } from '#dist/src/core/job.js'
+import { isClosure } from '#dist/src/core/origin.js'
 
 /** One execution of one message by the store. `copy` counts from 0; a duplicate delivered later has 1, 2, … */
 export interface Executed<T extends MessageType = MessageType> {

@@ -479,11 +479,13 @@ export class System {
 
   private judge(deadline: number): Outcome {
     const { counts } = this.store
-    // A closure is a child job, and this model has no dependencies. A handler that ran for one would still break I1.
+    // A closure is a child job, and this model has no dependencies. It has only one rule: no worker gets it.
     const closures = new Set(
       this.store.facts.flatMap((fact) => (fact.kind === 'enqueue' && fact.isClosure ? fact.job : [])),
     )
-    const facts = this.store.facts.filter((fact) => !('job' in fact && closures.has(fact.job)))
+    for (const { kind, job } of this.store.facts)
+      if (kind === 'grant' && closures.has(job)) this.report('F24', job, 'records a cancellation, but was claimed')
+    const facts = this.store.facts.filter(({ job }) => !closures.has(job))
     const dump = this.dump().filter(({ id }) => !closures.has(id))
     const run: Run = { facts, effects: this.effects, produced: [...this.produced.values()], dump }
     const { scenario } = this

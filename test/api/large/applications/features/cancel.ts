@@ -25,8 +25,16 @@ async function stopsOnRequest(run: Run, jobId: string): Promise<boolean> {
 
 /** True if a cancellation has found the job failed. The operator's replays ignore that, so the shop tests this case. */
 async function hasCancelledFailure(run: Run, job: Job): Promise<boolean> {
-  for (const { id, replayOf } of (await run.hf.list({ type: job.name, state: 'cancelled' })).jobs)
-    if (replayOf !== null && (await run.hf.explain(id))?.suggestedAction?.includes('only records')) return true
+  const { jobs } = await run.hf.list({ type: job.name })
+  // Retention may already have deleted the job that records the cancellation.
+  if (jobs.some((each) => each.cancelled) || jobs[0]?.lastFailure?.code === 'PARENT_FAILED') return true
+  for (const { id, state, replayOf } of jobs)
+    if (
+      state === 'cancelled' &&
+      replayOf !== null &&
+      (await run.hf.explain(id))?.suggestedAction?.includes('only records')
+    )
+      return true
   return false
 }
 
