@@ -144,7 +144,7 @@ export function resumeSignalSuite({ harness }: SuiteContext): void {
       const { id } = await hf.enqueue(order, 1, { idempotencyKey: 'o1' })
       await run(hf, 0)
       expect(await latest()).toBe(id)
-      const second = await hf.replay(id, { queue: 'other', resume: false })
+      const second = await hf.replay(id, { queue: 'other', resume: true, reuseKeys: false })
       await run(hf, 0)
       const third = await hf.replay(second.id, { resume: true })
       expect(await latest()).toBe(third.id)
