@@ -9,6 +9,7 @@ export const KEY_FATES = {
     'steps', 'scheduled', 'retrying', 'job_expiry', 'output_expiry', 'archive_bucket', 'dedupe', 'key_state',
     'parents', 'children', 'blocked_children', 'pending_parents', 'sequence_positions', 'entities', 'placements',
     'streams', 'events', 'positions', 'closed_feed', 'closed_streams', 'schedules', 'named_limit', 'limit_waiters',
+    'type_records', 'type_expiry',
   ],
   /** The import, or the target's maintenance, builds them from those records. */
   derived: [
@@ -27,6 +28,5 @@ export const KEY_FATES = {
     'keyspace', 'provisional_keyspace', 'queues', 'effect_queues', 'wake', 'wake_interrupt', 'clock_mark',
     'workers', 'heartbeats', 'members', 'member_changes', 'member_expiry', 'task_locks', 'task_lock_expiry',
     'series', 'series_names', 'closed', 'move_version', 'move_mark', 'move_slots', 'owner_queues',
-    'type_records', 'type_expiry',
   ],
 } as const satisfies Record<string, readonly (keyof typeof Key)[]>
