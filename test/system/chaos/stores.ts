@@ -45,7 +45,7 @@ async function postgresKeys(server: PostgresServer): Promise<number> {
 const QUEUE_TABLE =
   /^(holdfast_)?(namespace|queue_policy|start_log|counter|series|worker|member|task_lock|retention_owner|type_record|migration)$/
 const QUEUE_KEY =
-  /:(meta|lanes|linked|keyspace(:provisional)?|workers|beats|members|member_changes|member_expiry|task_locks|task_lock_expiry|clock|series_names|series:.*|wake:.*|nudge:.*)$/
+  /:(meta|types:expiry|lanes|linked|keyspace(:provisional)?|workers|beats|members|member_changes|member_expiry|task_locks|task_lock_expiry|clock|series_names|series:.*|wake:.*|nudge:.*)$/
 
 const isJobTable = (name: string): boolean => !QUEUE_TABLE.test(name)
 
