@@ -22,7 +22,10 @@ declare const mailer: { send(to: string, options?: object): Promise<{ messageId:
 const compilerOptions = {
   module: 'nodenext',
   types: ['node'],
-  paths: { holdfast: [join(root, 'dist/src/index.d.ts')] },
+  paths: {
+    holdfast: [join(root, 'dist/src/index.d.ts')],
+    'holdfast/python': [join(root, 'dist/src/integrations/python/python.d.ts')],
+  },
   strict: true,
   exactOptionalPropertyTypes: true,
   skipLibCheck: true,
