@@ -5,6 +5,8 @@ import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import type { Holdfast } from '#dist/src/client/client.js'
 import { connectWith } from '#dist/src/client/client.js'
 import type { ConnectOptions } from '#dist/src/client/connect-options.js'
+// The dashboard loads this module at its first request, and virtual time would run out before a file is read.
+import '#dist/src/dashboard/server/server.js'
 import { over } from './faulty-backend.ts'
 import { SeededRandom } from './simulation/random.ts'
 import { type VirtualProcess, World } from './simulation/virtual-time.ts'
