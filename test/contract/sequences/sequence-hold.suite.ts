@@ -45,7 +45,7 @@ export function sequenceHoldSuite({ harness }: SuiteContext): void {
       }
       const next = await send(raw, holding())
       expect([next, await stored(raw, head)]).toMatchObject([{ state: 'waiting' }, { state: 'dlq' }])
-      await raw.call('queue.purge', { queue: 'default', states: ['dlq'], olderThanMs: 0, limit: 100, cursor: null })
+      expect(await (await harness().connect()).purge('default', { state: 'dlq' })).toBe(1)
       expect(await runNext(raw)).toBe(next.id)
     })
 

@@ -164,12 +164,12 @@ export function topicReplaySuite({ harness }: SuiteContext): void {
         expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last'])
       })
 
-    it('puts a descendant behind the new replay of a moved parent that was cancelled', async () => {
+    it('revives neither a moved parent whose replay was cancelled, nor its descendant', async () => {
       const hf = await harness().connect({ topics })
       const { root, movedReplay } = await movedParent(hf)
       await hf.cancel(movedReplay)
       await hf.replay(root, { children: true, once: true })
-      expect(await starts(hf)).toEqual(['root', 'holder', 'moved', 'last'])
+      expect(await starts(hf)).toEqual(['root', 'holder'])
     })
 
     for (const [elsewhere, lastKey] of [

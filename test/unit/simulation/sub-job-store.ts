@@ -3,6 +3,7 @@ import { decodeLine, parseChunk } from '#dist/src/actors/attempt/live-output/chu
 import { decodeValue } from '#dist/src/backends/codec.js'
 import type { MessageType, Reply, Request } from '#dist/src/backends/protocol/index.js'
 import { isTerminal, type JobDefinition, type JobState } from '#dist/src/core/job.js'
+import { isClosure } from '#dist/src/core/origin.js'
 import type { HookInput } from '#dist/src/index.js'
 import { type Group, parseGroupTrigger } from '#dist/src/rules/steps/sub-jobs.js'
 import { SimulatedStore } from './faulty-backend.ts'
@@ -22,6 +23,8 @@ export interface TrackedJob {
   readonly group: Group | null
   readonly hasParents: boolean
   readonly isBare: boolean
+  /** The record of a cancelled failure. Each failure here has run its hook or has none, so this job owes none. */
+  readonly isClosure: boolean
   /** The last state that the store had. */
   state: JobState
   isDeleted: boolean
@@ -78,7 +81,7 @@ export class SubJobStore extends SimulatedStore {
     return hasEnded(this.jobs.get(caller) as TrackedJob)
   }
 
-  #onCreated({ id, type, payload, children = [], after }: JobDefinition): void {
+  #onCreated({ id, type, payload, children = [], after, metadata }: JobDefinition): void {
     if (Object.values(HOOK_TYPES).includes(type)) {
       const source = this.jobs.get((decodeValue(payload) as HookInput).id) as TrackedJob
       source.hooks.push(type)
@@ -100,7 +103,7 @@ export class SubJobStore extends SimulatedStore {
         isDeleted: false,
         wasRemoved: false,
       },
-      ...{ hooks: [], output: [], outputEnd: 0, isBare: type === BARE_TYPE },
+      ...{ hooks: [], output: [], outputEnd: 0, isBare: type === BARE_TYPE, isClosure: isClosure({ id, metadata }) },
     }
     if (group !== null) {
       // No store remembers a deleted id. A late request can repeat a job that was removed, or whose caller has ended.
@@ -148,7 +151,11 @@ export class SubJobStore extends SimulatedStore {
     for (const job of changed) this.#checkChange(job)
   }
 
-  #checkChange({ id, state, group, output, isDeleted, wasRemoved, hasParents, isBare }: TrackedJob): void {
+  #checkChange({ id, state, group, output, isDeleted, wasRemoved, hasParents, isBare, isClosure }: TrackedJob): void {
+    if (isClosure) {
+      this.expect(isDeleted || state === 'cancelled', `the cancelled failure ${id} became ${state}`)
+      return
+    }
     if (isDeleted) {
       this.expect(wasRemoved || isTerminal(state), `${id} was deleted before its trigger could run`)
       return

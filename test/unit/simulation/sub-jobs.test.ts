@@ -285,8 +285,9 @@ async function check(seed: number): Promise<void> {
     ],
     () => void producer.maintain(),
   )
-  for (const { id, state, hooks, wasRemoved, isBare } of store.jobs.values())
-    if (state in HOOK_TYPES && !wasRemoved && !isBare) store.expect(hooks.length > 0, `${id} has no hook job`)
+  for (const { id, state, hooks, wasRemoved, isBare, isClosure } of store.jobs.values())
+    if (state in HOOK_TYPES && !wasRemoved && !isBare && !isClosure)
+      store.expect(hooks.length > 0, `${id} has no hook job`)
   expect({ leftovers, problems: [...store.failures, ...store.violations] }).toEqual({ leftovers: [], problems: [] })
   expect(store.counts.get('sub-job')).toBeGreaterThan(0)
 }

@@ -112,9 +112,10 @@ export function parentRetentionSuite({ harness }: SuiteContext): void {
     it('rejects the replay of a join whose completed parent is gone', async () => {
       const hf = await harness().connect()
       const [done, late] = [await hf.enqueue(count, 1), await hf.enqueue(count, 2, { delay: '1h' })]
-      await hf.enqueue(total, null, { after: [done, late] })
+      const join = await hf.enqueue(total, null, { after: [done, late] })
       await hf.runUntilEmpty({ handlers: [handle(count, (n) => n)] })
       await hf.cancel(late.id)
+      await expect(join.result()).rejects.toMatchObject({ code: 'JOB_CANCELLED' })
       await hf.remove(done.id)
       const error = { code: 'RESULT_NOT_KEPT', details: { missing: [done.id] } }
       await expect(hf.replay(late.id, { children: true })).rejects.toMatchObject(error)
