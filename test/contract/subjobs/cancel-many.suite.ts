@@ -58,7 +58,8 @@ export function cancelManySuite({ harness }: SuiteContext): void {
         ]),
       )
       await hf.enqueue(level, 1)
-      await harness().worker(hf, { handlers: [busy] })
+      // With the harness's short grace, the worker could give up the caller before the test stops it.
+      await harness().worker(hf, { handlers: [busy], killGrace: '1m' })
       await eventually(async () => (await hf.count({ queue: 'other' })) === 1, 'the sub-job')
       expect(await hf.cancelMany({})).toMatchObject({ total: 2, done: 1, skipped: 1 })
       expect(await hf.count({ state: 'queued' })).toBe(1)
