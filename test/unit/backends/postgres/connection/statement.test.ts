@@ -95,8 +95,10 @@ describe('PostgreSQL statements', () => {
 
   it('reads select the same columns in both dialects', async () => {
     const store = openStore()
-    const reads = SHARED_STATEMENTS.filter((name) =>
-      /^\s*(?:--.*\n)*\s*(?:SELECT|WITH RECURSIVE)/.test(statements.get(name).text),
+    // The SELECT of `job_refund_start` only calls a function that writes.
+    const reads = SHARED_STATEMENTS.filter(
+      (name) =>
+        name !== 'job_refund_start' && /^\s*(?:--.*\n)*\s*(?:SELECT|WITH RECURSIVE)/.test(statements.get(name).text),
     )
     expect(reads.length).toBeGreaterThan(10)
     for (const name of reads) {
@@ -120,7 +122,6 @@ describe('PostgreSQL statements', () => {
       'key',
       'concurrency_key',
       'retry',
-      'metadata',
       'trace_id',
       'replay_of',
       'admitted',
