@@ -99,9 +99,11 @@ test('leaves no dependency rows after jobs are removed and purged', () => {
   expect(finishedParents).toMatchObject([{ parent: 'mail/parent', children: ['mail/a'] }])
   expect(due({ notified: finishedParents }).pendingParents).toEqual([])
   expect(rowsLeft()).toEqual([0, 1, 1])
+  // A purge leaves a parent to the client, which removes it if no child needs it.
   expect(
     store.call('queue.purge', { queue: 'mail', states: ['completed'], olderThanMs: 0, limit: 10, cursor: null }),
-  ).toMatchObject({ removed: 1 })
+  ).toMatchObject({ removed: 0, subJobs: [{ id: 'mail/parent', trigger: 'mail/a' }] })
+  expect(store.call('job.remove', { ids: ['mail/parent'] }).outcomes).toEqual(['removed'])
   expect(rowsLeft()).toEqual([0, 0, 0])
 })
 

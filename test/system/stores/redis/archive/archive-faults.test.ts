@@ -77,7 +77,8 @@ test.each(seeds(1))('loses no value and leaves no key (seed %i)', async (seed) =
     await save((await hf.enqueue('every-value', input)).id, input)
     if (job?.state === 'dlq' && !isRemoval) {
       saved.set(id, [{ ...job, replayed: true }, ...details])
-      await save((await hf.replay(id, { resume: false })).id, job.input)
+      // A restart would keep its source from being removed, which must not lose the blob that both share.
+      await save((await hf.replay(id, { resume: true, reuseKeys: false })).id, job.input)
     }
     if (isRemoval && saved.delete(id)) await hf.remove(id)
   }
