@@ -179,6 +179,18 @@ export function cancelFailedSuite({ harness }: SuiteContext): void {
       expect([await countOpen(hf), (await hf.get(holder.id))?.state]).toEqual([0, 'queued'])
     })
 
+    it('advises to remove a cancelled dead letter that holds its sequence, which releases the next job', async () => {
+      const hf = await harness().connect()
+      const entry = defineJob<string>('entry', { holdSequence: true })
+      const head = await hf.enqueue(entry, 'a', { sequence: 's' })
+      const next = await hf.enqueue(entry, 'b', { sequence: 's' })
+      await hf.runUntilEmpty({ handlers: [handle(entry, () => Promise.reject(new PermanentError('down')))] })
+      await hf.cancel(head.id)
+      expect((await hf.explain(next.id))?.suggestedAction).toContain('If it was cancelled, a redrive skips it')
+      await hf.remove(head.id)
+      expect((await hf.get(next.id))?.state).toBe('queued')
+    })
+
     it("waits for the queue's enqueue rate instead of failing", async () => {
       const { hf, shop, id } = await deadOrder()
       await hf.setPolicy('default', { enqueueRate: { limit: 1, per: '1h' } })
