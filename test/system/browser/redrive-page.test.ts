@@ -44,10 +44,14 @@ const deadOrder = async () => (await hf.list({ type: 'order', state: 'dlq' })).j
 
 test('recovers every order with the main buttons of the error groups, and charges none twice', async () => {
   const finish = await failOrders(hf)
-  for (let round = 0; (await hf.list({ replayed: false })).jobs.length > 0; round += 1) {
+  const countOpen = () => hf.count({ state: 'dlq', replayed: false })
+  const total = await countOpen()
+  for (let round = 0, left = total; left > 0; round += 1, left = await countOpen()) {
     expect(round).toBeLessThan(5)
     await open('/dead')
-    await page.getByText('Still scanning').waitFor({ state: 'hidden' })
+    // The groups come from a paced scan. Until it has caught up, a button can offer jobs that were already redriven.
+    const tally = left === total ? '' : `: ${left} open, ${total - left} replayed or cancelled`
+    await page.getByText(new RegExp(`^${total} dead letters in \\d+ error groups?${tally}$`)).waitFor()
     const action = page
       .getByRole('button', { name: /^Redrive/ })
       .or(page.getByRole('link', { name: /^Review/ }))
