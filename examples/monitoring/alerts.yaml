@@ -34,7 +34,15 @@ groups:
           max by (namespace, hf_namespace) (last_over_time(holdfast_workers{state="live"}[5m]))
           unless on (namespace, hf_namespace) holdfast_workers
 
-      # The wait of each queue's oldest ready job. Beyond 200 queues, that of `other` leaves out the intended waits.
+      # The ready jobs of each queue, without those whose concurrency key is paused or at a limit.
+      - record: holdfast:queue_backlog
+        expr: |
+          max by (namespace, hf_namespace, queue) (
+            holdfast_queue_jobs{state="queued"} - ignoring (state) holdfast_queue_key_blocked_jobs
+            or ignoring (state) holdfast_queue_jobs{state="queued"}
+          )
+
+      # The wait of the oldest of those jobs. Beyond 200 queues, that of `other` leaves out the intended waits.
       - record: holdfast:queue_wait
         expr: |
           max by (namespace, hf_namespace, queue) (holdfast_queue_unintended_wait_seconds)
@@ -49,11 +57,13 @@ groups:
           and on (namespace, hf_namespace, queue) holdfast_queue_jobs{state="queued"} > 0
           or holdfast:queue_wait <= max by (namespace, hf_namespace, queue) (holdfast_queue_expected_wait_seconds)
 
+      # The running jobs of dead workers keep their keys at the concurrency limit, so blocked jobs count beside them.
       - alert: HoldfastNoWorker
         expr: |
           max by (namespace, hf_namespace) (holdfast_workers{state="live"}) == 0
           and on (namespace, hf_namespace) (
             holdfast_queue_jobs{state="queued"} > 0
+            and on (namespace, hf_namespace, queue) (holdfast:queue_backlog > 0 or holdfast_queue_jobs{state="running"} > 0)
             unless on (namespace, hf_namespace, queue) holdfast:queue_waits_as_intended
           )
           or holdfast:scrape_gap
@@ -69,7 +79,6 @@ groups:
         expr: |
           max by (namespace, hf_namespace, queue) (
             holdfast:queue_waits_as_intended
-            or holdfast_findings{kind="key_paused"}
             or holdfast_queue_paused and on (namespace, hf_namespace)
               max_over_time(ALERTS{alertname="HoldfastNoWorker",alertstate="firing"}[5m])
             or max_over_time(ALERTS{
@@ -96,11 +105,12 @@ groups:
           summary: "The oldest ready job in {{ $labels.queue }} has waited {{ $value | humanizeDuration }}"
           runbook: "docs/operations/runbooks.md#holdfastjobswait"
 
+      # If the store cannot count the jobs of blocked keys, the growth may be theirs. HoldfastJobsWait still applies.
       - alert: HoldfastBacklogGrows
         expr: |
-          max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"}) > 1000
-          and max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"})
-            > 1.2 * max by (namespace, hf_namespace, queue) (holdfast_queue_jobs{state="queued"} offset 30m)
+          holdfast:queue_backlog > 1000
+          and holdfast:queue_backlog > 1.2 * (holdfast:queue_backlog offset 30m)
+          unless on (namespace, hf_namespace, queue) holdfast_queue_key_blocked_partial
           unless on (namespace, hf_namespace, queue) holdfast:queue_wait_explained
           unless on (namespace, hf_namespace, queue) ALERTS{alertname="HoldfastJobsWait",alertstate="firing"}
         for: 30m

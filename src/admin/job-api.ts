@@ -67,7 +67,7 @@ export type JobRow = Pick<
 
 /**
  * A job filter. Its query parameters are `state` (comma-separated), `queue`, `partition`, `type`, `key`, `sequence`,
- * `cause`, `worker`, `waitingFor`, `replayed`, `text`, `meta.NAME`, `since` and `until`.
+ * `concurrencyKey`, `cause`, `worker`, `waitingFor`, `replayed`, `text`, `meta.NAME`, `since` and `until`.
  * `text` searches the ID, type, label, keys, metadata, awaited signals and error.
  * `since` and `until` bound the enqueue time, in epoch milliseconds or as a duration before now, such as `2h`.
  */
@@ -78,6 +78,7 @@ export interface JobFilter {
   readonly queue?: string
   readonly partition?: number
   readonly type?: string
+  readonly concurrencyKey?: string
   readonly key?: string
   readonly sequence?: string
   readonly cause?: string

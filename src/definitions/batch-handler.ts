@@ -46,7 +46,16 @@ export interface BatchJob<Input = unknown, Output = unknown> {
 export interface BatchContext<Context = AppContext>
   extends Pick<
     JobContext<Context>,
-    'type' | 'queue' | 'workerId' | 'resources' | 'context' | 'enqueue' | 'publish' | 'sendEvent' | 'take'
+    | 'type'
+    | 'queue'
+    | 'workerId'
+    | 'resources'
+    | 'context'
+    | 'enqueue'
+    | 'enqueueMany'
+    | 'publish'
+    | 'sendEvent'
+    | 'take'
   > {
   /**
    * Aborts once all jobs in the batch have been aborted, for example by a timeout or a shutdown. `signal.reason` is a

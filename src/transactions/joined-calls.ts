@@ -12,7 +12,7 @@ import { HoldfastError, isHoldfastError } from '../core/errors.ts'
 import { misuse } from '../core/steps/misuse.ts'
 import { ADAPTED, type CallerTransaction, refuse } from './caller-transaction.ts'
 
-export type JoinedMethod = 'enqueue' | 'publish' | 'sendEvent'
+export type JoinedMethod = 'enqueue' | 'enqueueMany' | 'publish' | 'sendEvent'
 
 /** The rows of a statement that a thread has run for the main thread, or the driver's error. */
 export type StatementReply = { readonly rows: TransactionRows } | { readonly code: string; readonly message: string }
@@ -91,7 +91,7 @@ export class JoinedCalls {
         throw this.#cannotJoin(
           method,
           'it is synchronous, and runs in a thread or process',
-          `Use hf.${method}Tx with a client of the handler module`,
+          `Use hf.${method === 'enqueueMany' ? 'enqueue' : method}Tx with a client of the handler module`,
         )
       const result = call()
       if (this.#writes > writes) return result

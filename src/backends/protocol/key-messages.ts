@@ -79,6 +79,8 @@ export interface KeyDemand {
   readonly startable: number
   /** The ready jobs without a key, counted like the `waiting` jobs of a key. */
   readonly keyless: number
+  /** How long the next job without a key has been ready. Null if there is none. */
+  readonly keylessReadyMs: number | null
 }
 
 /** The settings of a queue or key that matter for jobs which are leased but have not started. */

@@ -26,7 +26,8 @@ const CONDITION_FLAGS = {
   queue: { type: 'string', meaning: 'only jobs of this queue' },
   partition: { type: 'string', meaning: 'only jobs in this partition of the topic that --queue names' },
   type: { type: 'string', meaning: 'only jobs of this type' },
-  key: { type: 'string', meaning: 'only jobs with this concurrency or idempotency key' },
+  'concurrency-key': { type: 'string', meaning: 'only jobs with this concurrency key, such as those of one tenant' },
+  key: { type: 'string', meaning: 'only jobs with this idempotency, unique, debounce or concurrency key' },
   sequence: { type: 'string', meaning: 'only jobs with this sequence key; NAME/KEY for the messages of an entity' },
   worker: { type: 'string', meaning: 'only jobs whose current or last attempt is on this worker' },
   meta: { type: 'string', multiple: true, meaning: 'only jobs whose metadata has this value: tenant=42' },
@@ -46,7 +47,7 @@ export const SELECTION_FLAGS = {
   ...CONDITION_FLAGS,
 } as const
 const FILTER_USAGE =
-  '[--queue NAME] [--partition P] [--type TYPE] [--key KEY] [--sequence KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--input TEXT] [--preview] [--order oldest] [--limit N] [--cursor CURSOR]'
+  '[--queue NAME] [--partition P] [--type TYPE] [--concurrency-key KEY] [--key KEY] [--sequence KEY] [--worker ID] [--meta NAME=VALUE] [--since 2h] [--until 1h] [--input TEXT] [--preview] [--order oldest] [--limit N] [--cursor CURSOR]'
 /** Time limit for one page. If a filter matches few jobs, the command returns early with a cursor. */
 const PAGE_TIMEOUT = '10s' as const
 
@@ -149,6 +150,7 @@ export const parseFilter = (flags: FlagValues): ListOptions =>
     label: textFlag(flags, 'label'),
     partition: numberFlag(flags, 'partition'),
     type: textFlag(flags, 'type'),
+    concurrencyKey: textFlag(flags, 'concurrency-key'),
     key: textFlag(flags, 'key'),
     sequence: textFlag(flags, 'sequence'),
     worker: textFlag(flags, 'worker'),
@@ -181,6 +183,7 @@ function showPage({ output }: CommandContext, page: JobPage & Partial<InputMatch
 }
 
 const OPTIONAL_COLUMNS = [
+  { head: 'CONCURRENCY KEY', cell: ({ concurrencyKey }: PreviewedJob) => concurrencyKey ?? undefined },
   { head: 'LABEL', cell: ({ label }: PreviewedJob) => label && shorten(label, 60) },
   { head: 'INPUT', cell: ({ preview }: PreviewedJob) => preview },
 ]

@@ -2,6 +2,7 @@
 
 import { digestOf } from '../../actors/kernel/task-locks.ts'
 import type { TimerHandle } from '../../core/clock.ts'
+import { withEntryIndex } from '../../core/entry-errors.ts'
 import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseText, refuseUnknown, show } from '../../core/options/config.ts'
 import type { Unset } from '../../core/options/unset.ts'
@@ -13,7 +14,6 @@ import { INITIAL_PROGRESS, type Plan } from '../../rules/schedules/schedule.ts'
 import { claimSync, isOlder, SYNC_CHECK_MS, type SyncState } from '../../rules/schedules/sync.ts'
 import type { Engine } from '../../worker/engine.ts'
 import { type DefinitionContext, prepareJob, toTarget } from '../jobs/enqueue.ts'
-import { withEntryIndex } from '../jobs/enqueue-errors.ts'
 import type { Scheduled, ScheduleOperations } from './schedule-operations.ts'
 import { eachSchedule } from './schedule-reads.ts'
 

@@ -64,6 +64,12 @@ export function parseDuration(value: unknown, field = 'duration', keyword?: stri
   return parseSpan(value, field, FULL_RANGE, keyword)
 }
 
+/** Like `parseDuration`, but returns null for a number, and for any text or object that does not spell a duration. */
+export function tryParseDurationText(value: unknown, field: string): number | null {
+  const text = unwrapToJson(value)
+  return typeof text === 'string' && !Number.isNaN(parseDurationText(text)) ? parseDuration(text, field) : null
+}
+
 const LIMIT_UNITS = [
   ['year', 365 * 86_400_000],
   ['day', 86_400_000],

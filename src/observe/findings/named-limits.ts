@@ -40,7 +40,10 @@ function pauseFindings(keys: readonly LimitUsage[], nowMs: number): readonly Fin
   const paused = keys.filter((usage) => isPausedLong(usage, nowMs))
   if (paused.length === 0) return []
   const longestMs = Math.max(...paused.map((usage) => pauseMsOf(usage, nowMs)))
-  const isBad = paused.some((usage) => usage.waiting > 0 && pauseMsOf(usage, nowMs) >= LONG_BACKLOG_MS)
+  // The pause of one key, such as a tenant's, stops no other work.
+  const isBad = paused.some(
+    (usage) => usage.key === null && usage.waiting > 0 && pauseMsOf(usage, nowMs) >= LONG_BACKLOG_MS,
+  )
   const problem = `paused for ${paused.length > 1 ? 'up to' : 'another'} ${formatDuration(longestMs)}`
   return [limitFinding('limit_paused', isBad ? 'bad' : 'warn', paused, problem)]
 }

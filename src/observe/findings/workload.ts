@@ -119,7 +119,10 @@ export function workloadFindings(inputs: FindingInputs): readonly Finding[] {
     ...(acrossQueues.length > 0
       ? acrossQueues
       : inputs.queues.flatMap((row) => deadLetterFindings(row, series.get(row.queue) ?? [], inputs.nowMs))),
-    ...inputs.queues.flatMap(exceededWait).map((each) => ({ ...each, weight: 0 })),
+    ...inputs.queues
+      .filter((row) => !hasOnlyPausedKeys(row, inputs))
+      .flatMap(exceededWait)
+      .map((each) => ({ ...each, weight: 0 })),
     ...inputs.pausedKeys.flatMap((paused) => pausedKeyFindings(paused, inputs.nowMs)),
     ...inputs.workers.flatMap((worker) => workerFindings(worker, inputs)),
     ...problemFindings(inputs.workers).map((each) => ({ ...each, weight: 1 })),
@@ -156,13 +159,20 @@ export const countWaiting = (keys: readonly KeyUsage[], isPartial: boolean): Cou
   isMore: isPartial || keys.some(({ waiting }) => waiting >= KEY_WAITING_MAX),
 })
 
+/** More workers would not start these jobs, and an autoscaler may have stopped the last worker for that reason. */
+const hasOnlyPausedKeys = (row: QueueRow, inputs: FindingInputs): boolean =>
+  row.ready.count > 0 && countPaused(row, inputs).count >= row.ready.count
+
+const countPaused = ({ queue }: QueueRow, { pausedKeys }: FindingInputs): Count =>
+  countWaiting(pausedKeys.find((paused) => paused.queue === queue)?.keys ?? [], false)
+
 /** `inputs.minutes` must contain only this queue. If the queue cannot run at all, that is its only finding. */
 function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedFinding[] {
   const { queue, ready, policy, oldestReadyMs, workers } = row
   const hasReady = ready.count > 0
   const oldestMs = oldestReadyMs ?? 0
   if (hasReady && policy.paused) return [pausedFinding(row, inputs.nowMs)]
-  if (isWaitExpected(row)) return failureFindings(row, inputs)
+  if (isWaitExpected(row) || hasOnlyPausedKeys(row, inputs)) return failureFindings(row, inputs)
   if (hasReady && workers === 0) return oldestMs < NO_WORKER_MS ? [] : [noWorkerFinding(row, inputs.workers)]
   if (!hasReady && workers === 0 && !policy.paused && countRetrying(row, inputs.minutes) > 0)
     return retriesWithoutWorker(row, inputs.workers)
@@ -170,15 +180,16 @@ function queueFindings(row: QueueRow, inputs: FindingInputs): readonly WeightedF
     return [starvedFinding(row, inputs.workers)]
   const unhandled = hasReady ? missingHandlerFindings(row, inputs) : []
   return [
-    ...(isGrowing(row) ? [growingFinding(row, inputs, unhandled[0])] : []),
+    ...(isGrowing(row, countPaused(row, inputs)) ? [growingFinding(row, inputs, unhandled[0])] : []),
     ...unhandled,
     ...failureFindings(row, inputs),
   ]
 }
 
 /** A queue of slow jobs can be overloaded without ever growing quickly, so any growth counts once the wait is long. */
-function isGrowing({ growth, ready, oldestReadyMs }: QueueRow): boolean {
-  if (growth === null || growth <= 0 || ready.count < GROWING.jobs) return false
+function isGrowing({ growth, ready, oldestReadyMs }: QueueRow, paused: Count): boolean {
+  // The backlog of paused keys has its own finding. If it is too long to count, it may be all of the growth.
+  if (growth === null || growth <= 0 || paused.isMore || ready.count - paused.count < GROWING.jobs) return false
   return (oldestReadyMs ?? 0) >= (growth >= GROWING.perSecond ? GROWING.oldestMs : GROWING.slowOldestMs)
 }
 
@@ -226,7 +237,9 @@ function pausedKeyFindings({ queue, keys, isPartial }: PausedKeys, nowMs: number
       ? `key ${first.key} has been ${pauseText(first.pause, nowMs)}`
       : `keys ${nameList(keys.map(({ key }) => key))} are paused`
   const text = `${status}; ${backlogText({ ready, oldestReadyMs })}`
-  const level = pauseLevel(oldestReadyMs)
+  // A timed pause, such as that of `RateLimited`, ends without an operator.
+  const untimed = keys.filter(({ pause }) => pause?.until === undefined)
+  const level = pauseLevel(Math.max(0, ...untimed.map((usage) => usage.oldestReadyMs ?? 0)))
   return [{ level, kind: 'key_paused', subject: queue, queue, weight: ready.count, text }]
 }
 

@@ -31,6 +31,8 @@ export interface KeyReading {
   readonly policies: readonly QueuePolicy[]
   /** The first page of keys of some queues, with its `demand`. */
   readonly pages: ReadonlyMap<string, Reply<'key.list'>>
+  /** The paused keys of some queues, which may lie beyond that page. */
+  readonly pausedKeys: ReadonlyMap<string, Reply<'key.list'>['keys']>
 }
 
 /** What the scrape has read already. */

@@ -51,6 +51,7 @@ export interface ScheduleOptions
   /**
    * The deadline of each job, as a duration after its tick. If you pass a point in time, it becomes the deadline for
    * the first tick at or after `startAt`. Each later job then gets the same amount of time after its own tick.
+   * Default: the `deadline` of the job definition, plus `delay` and `jitter`.
    */
   readonly deadline?: Duration | Instant | LibraryInstant | Unset
 }

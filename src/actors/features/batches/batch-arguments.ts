@@ -139,6 +139,7 @@ function batchContextOf(context: JobContext<unknown>): BatchContext<unknown> {
   return {
     ...SINGLE_JOB_CALLS,
     ...{ type, queue, workerId, resources, progress, enqueue, publish, take, tempDir, context: context.context },
+    enqueueMany: context.enqueueMany,
     sendEvent: context.sendEvent,
     get signal() {
       return context.signal

@@ -51,7 +51,8 @@ export function listKeys(queue: Queue | undefined, query: KeyQuery, { running, n
     (sum, each) => sum + Math.min(each.waiting, limits.allowanceOf(each.key, each.running, now)),
     0,
   )
-  return { keys, cursor, isPartial, demand: { startable, keyless: usageOf(NO_KEY).waiting } }
+  const { waiting: keyless, oldestReadyMs: keylessReadyMs } = usageOf(NO_KEY)
+  return { keys, cursor, isPartial, demand: { startable, keyless, keylessReadyMs } }
 }
 
 /** Pages through the keys that have settings and returns the paused ones, so a page may be short or empty. */

@@ -70,7 +70,10 @@ export async function listKeys(session: RedisSession, request: Request<'key.list
   const page = { keys, cursor: cursor === '' ? null : cursor, isPartial }
   if (!request.withDemand) return page
   const [keyless] = (await listKeys(session, { queue, keys: [''], limit: 1, cursor: null })).keys
-  return { ...page, demand: { startable, keyless: keyless?.waiting ?? 0 } }
+  return {
+    ...page,
+    demand: { startable, keyless: keyless?.waiting ?? 0, keylessReadyMs: keyless?.oldestReadyMs ?? null },
+  }
 }
 
 function checkedCursor(cursor: string | null): string {

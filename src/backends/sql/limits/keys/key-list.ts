@@ -69,17 +69,22 @@ export function* listKeys(request: Request<'key.list'>): Plan<Reply<'key.list'>>
     (sum, each) => sum + Math.min(each.waiting, keyAllowance(table.get(each.key), each.running, now)),
     0,
   )
-  const keyless = (unindexedJobs.get(null)?.length ?? 0) + (yield* countParkedKeyless(queue, types))
-  return { ...reply, demand: { startable, keyless } }
+  const readyKeyless = unindexedJobs.get(null) ?? []
+  const parkedKeyless = yield* readParkedKeyless(queue, types)
+  const [next] = [...parkedKeyless.first, ...readyKeyless].sort(byReadiness)
+  const keylessReadyMs = next === undefined ? null : Math.max(0, now - next.run_at)
+  return { ...reply, demand: { startable, keyless: readyKeyless.length + parkedKeyless.count, keylessReadyMs } }
 }
 
-function* countParkedKeyless(queue: string, types: readonly string[]): Plan<number> {
+function* readParkedKeyless(
+  queue: string,
+  types: readonly string[],
+): Plan<{ readonly count: number; readonly first: readonly Candidate[] }> {
   const labels = [NO_KEY, ...types.map((type) => keyedLabel(type, null))]
-  const counts = yield* read<{ jobs: number }>(
-    'key_count',
-    labels.map((key) => ({ queue, key, limit: KEY_WAITING_MAX })),
-  )
-  return counts.reduce((sum, { jobs }) => sum + jobs, 0)
+  const rows = (limit: number) => labels.map((key) => ({ queue, key, limit }))
+  const counts = yield* read<{ jobs: number }>('key_count', rows(KEY_WAITING_MAX))
+  const count = counts.reduce((sum, { jobs }) => sum + jobs, 0)
+  return { count, first: count === 0 ? [] : yield* read<Candidate>('parked_first', rows(1)) }
 }
 
 /** Pages through the keys that have an override or a pause, so a page can be empty and still have a cursor. */

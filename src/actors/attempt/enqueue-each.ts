@@ -1,0 +1,89 @@
+/**
+ * Implements `ctx.enqueueMany` with one `ctx.enqueue` per entry, so that both follow the same rules in steps,
+ * transactions and threads. Concurrent enqueues share their store calls. Handler threads load this file.
+ */
+import { decodeValue, encodeValue } from '../../backends/codec.ts'
+import { withEntryIndex } from '../../core/entry-errors.ts'
+import { type ErrorCode, invalidArgument, isHoldfastError } from '../../core/errors.ts'
+import { refuseUnknown, show } from '../../core/options/config.ts'
+import { batchesOf } from '../../core/values/chunks.ts'
+import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
+import type { JobContract } from '../../definitions/job-definition.ts'
+import type { EnqueueRequest } from '../../definitions/job-requests.ts'
+import type { Enqueued } from './attempt-updates.ts'
+import type { ContextTransport } from './handler-context.ts'
+
+/** All jobs of a thread share its limit of 10,000 pending calls. */
+const CONCURRENCY = 500
+const ENTRY_FIELDS = new Set(['job', 'input', 'options'])
+/** Other errors, such as a lost lease, are not about one entry. */
+const ENTRY_ERRORS: readonly ErrorCode[] = [
+  'INVALID_ARGUMENT',
+  'INVALID_DURATION',
+  'INVALID_INSTANT',
+  'INVALID_NAME',
+  'INVALID_PAYLOAD',
+  'PAYLOAD_TOO_LARGE',
+  'VALIDATION_FAILED',
+  'IDEMPOTENCY_KEY_CONFLICT',
+]
+const IGNORE = (): void => undefined
+
+type Transport = Pick<ContextTransport, 'enqueue' | 'joinedCalls'>
+type Entry = Pick<EnqueueRequest, 'input' | 'options'> & { readonly job: JobContract | string; readonly index: number }
+
+const atIndex = (index: number, error: unknown): unknown =>
+  isHoldfastError(error) && ENTRY_ERRORS.includes(error.code) ? withEntryIndex('requests', index, error) : error
+
+/** Not async, because a synchronous transaction must see every write and error before it commits. */
+export function enqueueEach(requests: unknown, transport: Transport): Promise<Enqueued[]> {
+  const entries = parseEntries(requests)
+  const size = transport.joinedCalls?.caller.isSynchronous ? entries.length : CONCURRENCY
+  const [first = [], ...others] = batchesOf(entries, size)
+  return send(first, transport).then(async (results) => {
+    for (const batch of others) results.push(...(await send(batch, transport)))
+    return results
+  })
+}
+
+function parseEntries(requests: unknown): readonly Entry[] {
+  if (!Array.isArray(requests)) throw invalidArgument('requests', `expected an array; got ${show(requests)}`)
+  // An asynchronous schema may call a server, so it is left to the enqueues.
+  const asynchronous = new Set<unknown>()
+  return Array.from(requests, (request: EnqueueRequest, index) => {
+    try {
+      if (request?.as !== undefined)
+        throw invalidArgument(
+          'as',
+          'is not supported by ctx.enqueueMany. Enqueue the parents first, and pass their ids in after',
+        )
+      refuseUnknown(request, ENTRY_FIELDS, 'request')
+      const { input, options } = request
+      const job = typeof request.job === 'string' ? request.job : requireJobDefinition(request.job as JobContract)
+      const payload = encodeValue(input, 'input', Number.POSITIVE_INFINITY)
+      const isChecked = typeof job !== 'string' && job.input !== null && !asynchronous.has(job)
+      if (isChecked && checkInput(job, decodeValue(payload))?.catch(IGNORE) !== undefined) asynchronous.add(job)
+      return { job, input, options, index }
+    } catch (error) {
+      throw atIndex(index, error)
+    }
+  })
+}
+
+/** Settles after all of its enqueues, so that a step has their receipts before it fails. */
+function send(entries: readonly Entry[], transport: Transport): Promise<Enqueued[]> {
+  const calls = entries.map(({ job, input, options, index }) => {
+    const fail = (error: unknown): never => {
+      throw atIndex(index, error)
+    }
+    try {
+      const call = transport.enqueue(job, input, options).catch(fail)
+      // A later entry may throw before anything awaits this call.
+      call.catch(IGNORE)
+      return call
+    } catch (error) {
+      return fail(error)
+    }
+  })
+  return Promise.allSettled(calls).then(() => Promise.all(calls))
+}
