@@ -6,6 +6,7 @@ const OPTIONS = /(Options|Choice|ChatChange|(?<!Job)Contract)$/
 const EXCEPTIONS = [
   // A missing key must not address the whole queue.
   /^(Pause|Resume)Options\.key$/,
+  /^PurgeOptions\.concurrencyKey$/,
   // The handlers decide whether the context may be undefined.
   /^(Worker|Rehearse)Options\.context$/,
   // These were released with `undefined` in their types.

@@ -99,6 +99,11 @@ export function stepTransactionSuite({ capabilities, harness }: SuiteContext): v
         expect([job?.state, stored]).toEqual(['completed', [['order'], ['order'], true]])
       })
 
+      it(`${where}: commits ctx.enqueueMany with the last try`, async () => {
+        const { job, stored } = await runJoins(where, { isMany: true, failsOnce: true })
+        expect([job?.state, stored[0]]).toEqual(['completed', ['order', 'order']])
+      })
+
       it.each(['throws', 'invalid call'])(`${where}: rolls its calls back (%s)`, async (failure) => {
         const { job, stored } = await runJoins(where, { failure })
         expect([job?.state, stored]).toEqual(['dlq', [[], [], false]])

@@ -158,6 +158,42 @@ describe('a queue without a worker', () => {
   })
 })
 
+describe.each([true, false])('a paused tenant (fair: %s)', (fair) => {
+  const jobOf = (tenant: string) => defineJob(tenant, { concurrencyKey: () => tenant })
+  const [paused, other] = [jobOf('paused'), jobOf('other')]
+
+  async function stagePause() {
+    const scene = await stage()
+    await scene.done(scene.hf.setPolicy('default', { fair }))
+    await scene.done(scene.hf.pause('default', { key: 'paused', for: '1d' }))
+    return scene
+  }
+
+  it('pages nobody while its backlog grows beyond the count of a key', async () => {
+    const { work, run, expectAlerts } = await stagePause()
+    await work(...[paused, other].map((job) => handle(job, () => {})))
+    await run(1, times(9_000, paused))
+    await run(62, [...times(200, paused), other])
+    await expectAlerts({ plain: [] })
+  })
+
+  it('pages nobody if an autoscaler has stopped the last worker', async () => {
+    const { run, expectAlerts } = await stagePause()
+    await run(1, [paused])
+    await run(12)
+    await expectAlerts({ plain: [] })
+  })
+
+  it("does not hide the wait of other tenants' jobs", async () => {
+    const { hf, done, work, run, expectAlerts } = await stagePause()
+    await done(hf.setPolicy('default', { rate: { limit: 1, per: '1m' } }))
+    await work(...[paused, other].map((job) => handle(job, () => {})))
+    await run(1, [paused, ...times(15, other)])
+    await run(18)
+    await expectAlerts({ plain: [warning('JobsWait')] })
+  })
+})
+
 describe('the queues beyond the first 200', () => {
   async function stageQueues() {
     const scene = await stage()
@@ -250,6 +286,36 @@ describe('the rules', () => {
       scrapesOf(72, (minute) => (minute < 70 ? [lineAt(minute), hasGauge && finding(kind)] : []))
     await expectPages(outage(false), [warning(name)])
     await expectPages(outage(true), [warning('Finding', kind)])
+  })
+
+  it.each([
+    ['counts them', false, [warning('BacklogGrows')]],
+    ['cannot count them', true, []],
+  ])('judge a backlog that grows beside blocked jobs if the store %s', async (_name, isPartial, pages) => {
+    const linesAt = (minute: number) => [
+      `holdfast_queue_jobs{queue="q",state="queued"} ${10_000 + 1_000 * minute}`,
+      'holdfast_queue_key_blocked_jobs{queue="q"} 10000',
+      isPartial && 'holdfast_queue_key_blocked_partial{queue="q"} 1',
+      finding('key_paused'),
+    ]
+    await expectPages(
+      scrapesOf(72, (minute) => (minute < 70 ? linesAt(minute) : [])),
+      pages,
+    )
+  })
+
+  it('page for dead workers whose running jobs block every key', async () => {
+    const lines = [
+      'holdfast_workers{state="live"} 0',
+      'holdfast_queue_jobs{queue="q",state="running"} 1',
+      'holdfast_queue_jobs{queue="q",state="queued"} 5',
+      'holdfast_queue_key_blocked_jobs{queue="q"} 5',
+    ]
+    const recovered = ['holdfast_workers{state="live"} 1']
+    await expectPages(
+      scrapesOf(8, (minute) => (minute < 6 ? lines : recovered)),
+      [critical('NoWorker')],
+    )
   })
 
   it.each([

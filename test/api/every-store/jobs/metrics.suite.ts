@@ -50,7 +50,7 @@ export function metricsSuite({ harness }: SuiteContext): void {
       expect(text).not.toContain('secret')
     })
 
-    it.each([false, true])('count the jobs of paused and rate-limited keys as ready (fair: %s)', async (fair) => {
+    it.each([false, true])('count the jobs of blocked keys as ready, but omit their wait (fair: %s)', async (fair) => {
       const hf = await harness().connect()
       await hf.setPolicy('api', { fair, ratePerKey: { limit: 1, per: '1h' } })
       await hf.pause('api', { key: 'secret-1' })
@@ -60,7 +60,7 @@ export function metricsSuite({ harness }: SuiteContext): void {
       await eventually(async () => Date.now() > createdAt + 5, 'the jobs have a measurable age')
       const text = await scrape()
       expect(valueIn(text, 'holdfast_queue_jobs', { queue: 'api', state: 'queued' })).toBe(3)
-      expect(valueIn(text, 'holdfast_queue_oldest_ready_seconds', { queue: 'api' })).toBeGreaterThan(0)
+      expect(valueIn(text, 'holdfast_queue_oldest_ready_seconds', { queue: 'api' })).toBe(0)
       expect(valueIn(text, 'holdfast_queue_paused', { queue: 'api' })).toBe(0)
       expect(text).not.toContain('secret')
     })

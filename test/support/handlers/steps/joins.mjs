@@ -12,12 +12,14 @@ export function transaction(work, context) {
   return inTransaction((db) => work(db.exec && !context.isSynchronous ? wrap(db) : db), context)
 }
 
-export default ({ url, isSynchronous, failsOnce, failure }, ctx) => {
+export default ({ url, isSynchronous, isMany, failsOnce, failure }, ctx) => {
   Object.assign(ctx.context, { url, isSynchronous })
   let calls = 0
   return ctx.transaction('book', () => {
     calls += 1
-    void ctx.enqueue('ship', 'order', { queue: 'shipping' })
+    const options = { queue: 'shipping' }
+    if (isMany) void ctx.enqueueMany([1, 2].map(() => ({ job: 'ship', input: 'order', options })))
+    else void ctx.enqueue('ship', 'order', options)
     void ctx.sendEvent(paid, 'order', 100)
     // The stream does not exist yet.
     if (calls > 1 || !failsOnce) void ctx.publish('orders', 'placed', 'order')
