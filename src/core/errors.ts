@@ -250,3 +250,10 @@ export function invalidArgument(
 export function invalidJobOption(type: string, field: string, problem: string): HoldfastError {
   return invalidArgument(`defineJob('${type}').${field}`, problem, { field })
 }
+
+/** Adds the position of the invalid entry to an error of a bulk call. */
+export function withEntryIndex(field: string, index: number, error: unknown): unknown {
+  if (!(error instanceof HoldfastError)) return error
+  const details = { ...error.details, index }
+  return new HoldfastError(error.code, `${field}[${index}]: ${error.message}`, { details, cause: error })
+}

@@ -2,16 +2,13 @@
  * Implements `ctx.enqueueMany` with one `ctx.enqueue` per entry, so that both follow the same rules in steps,
  * transactions and threads. Concurrent enqueues share their store calls. Handler threads load this file.
  */
-import { decodeValue, encodeValue } from '../../backends/codec.ts'
-import { withEntryIndex } from '../../core/entry-errors.ts'
-import { type ErrorCode, invalidArgument, isHoldfastError } from '../../core/errors.ts'
+import { type ErrorCode, invalidArgument, isHoldfastError, withEntryIndex } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
-import { batchesOf } from '../../core/values/chunks.ts'
 import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
-import type { JobContract } from '../../definitions/job-definition.ts'
+import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest } from '../../definitions/job-requests.ts'
+import type { JoinedCalls } from '../../transactions/joined-calls.ts'
 import type { Enqueued } from './attempt-updates.ts'
-import type { ContextTransport } from './handler-context.ts'
 
 /** All jobs of a thread share its limit of 10,000 pending calls. */
 const CONCURRENCY = 500
@@ -29,24 +26,31 @@ const ENTRY_ERRORS: readonly ErrorCode[] = [
 ]
 const IGNORE = (): void => undefined
 
-type Transport = Pick<ContextTransport, 'enqueue' | 'joinedCalls'>
+export interface EnqueueTransport {
+  /** Set if the current code runs in the function of `ctx.transaction`. */
+  readonly joinedCalls: JoinedCalls | undefined
+  /** Returns the input as a schema sees it. Throws if it cannot be serialized. */
+  copyInput(input: unknown): unknown
+  enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Promise<Enqueued>
+}
+
 type Entry = Pick<EnqueueRequest, 'input' | 'options'> & { readonly job: JobContract | string; readonly index: number }
 
 const atIndex = (index: number, error: unknown): unknown =>
   isHoldfastError(error) && ENTRY_ERRORS.includes(error.code) ? withEntryIndex('requests', index, error) : error
 
 /** Not async, because a synchronous transaction must see every write and error before it commits. */
-export function enqueueEach(requests: unknown, transport: Transport): Promise<Enqueued[]> {
-  const entries = parseEntries(requests)
+export function enqueueEach(requests: unknown, transport: EnqueueTransport): Promise<Enqueued[]> {
+  const entries = parseEntries(requests, transport)
   const size = transport.joinedCalls?.caller.isSynchronous ? entries.length : CONCURRENCY
-  const [first = [], ...others] = batchesOf(entries, size)
-  return send(first, transport).then(async (results) => {
-    for (const batch of others) results.push(...(await send(batch, transport)))
+  const sendFrom = (start: number): Promise<Enqueued[]> => send(entries.slice(start, start + size), transport)
+  return sendFrom(0).then(async (results) => {
+    while (results.length < entries.length) results.push(...(await sendFrom(results.length)))
     return results
   })
 }
 
-function parseEntries(requests: unknown): readonly Entry[] {
+function parseEntries(requests: unknown, transport: EnqueueTransport): readonly Entry[] {
   if (!Array.isArray(requests)) throw invalidArgument('requests', `expected an array; got ${show(requests)}`)
   // An asynchronous schema may call a server, so it is left to the enqueues.
   const asynchronous = new Set<unknown>()
@@ -60,9 +64,9 @@ function parseEntries(requests: unknown): readonly Entry[] {
       refuseUnknown(request, ENTRY_FIELDS, 'request')
       const { input, options } = request
       const job = typeof request.job === 'string' ? request.job : requireJobDefinition(request.job as JobContract)
-      const payload = encodeValue(input, 'input', Number.POSITIVE_INFINITY)
+      const copy = transport.copyInput(input)
       const isChecked = typeof job !== 'string' && job.input !== null && !asynchronous.has(job)
-      if (isChecked && checkInput(job, decodeValue(payload))?.catch(IGNORE) !== undefined) asynchronous.add(job)
+      if (isChecked && checkInput(job, copy)?.catch(IGNORE) !== undefined) asynchronous.add(job)
       return { job, input, options, index }
     } catch (error) {
       throw atIndex(index, error)
@@ -71,7 +75,7 @@ function parseEntries(requests: unknown): readonly Entry[] {
 }
 
 /** Settles after all of its enqueues, so that a step has their receipts before it fails. */
-function send(entries: readonly Entry[], transport: Transport): Promise<Enqueued[]> {
+function send(entries: readonly Entry[], transport: EnqueueTransport): Promise<Enqueued[]> {
   const calls = entries.map(({ job, input, options, index }) => {
     const fail = (error: unknown): never => {
       throw atIndex(index, error)

@@ -2,8 +2,7 @@
 
 import { digestOf } from '../../actors/kernel/task-locks.ts'
 import type { TimerHandle } from '../../core/clock.ts'
-import { withEntryIndex } from '../../core/entry-errors.ts'
-import { type HoldfastError, invalidArgument } from '../../core/errors.ts'
+import { type HoldfastError, invalidArgument, withEntryIndex } from '../../core/errors.ts'
 import { LIMITS, parseFlag, parseText, refuseUnknown, show } from '../../core/options/config.ts'
 import type { Unset } from '../../core/options/unset.ts'
 import { warnOfError } from '../../core/telemetry.ts'

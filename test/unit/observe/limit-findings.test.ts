@@ -20,8 +20,12 @@ test.each<[string, Partial<LimitUsage>, string[]]>([
   ['a spent daily quota without waiters', { windows: DAILY, waiting: 0 }, []],
   ['a pause of one minute', { pausedUntil: 60_000 }, []],
   ['a long pause without waiters', { pausedUntil: 24 * HOUR, waiting: 0 }, ['warn limit_paused']],
-  ['a long pause with a backlog', { pausedUntil: 24 * HOUR, waiting: 1_800 }, ['bad limit_paused']],
+  ['a long pause with a backlog', { pausedUntil: 24 * HOUR, waiting: 1_800 }, ['warn limit_paused']],
 ])('judges %s once for all keys', (_, usage, expected) => {
   const keys = ['a', 'b'].map((key) => ({ ...FULL, ...usage, key }))
   expect(limitFindings(keys, 0).map(({ level, kind }) => `${level} ${kind}`)).toEqual(expected)
+})
+
+test('a long pause with a backlog is critical only without a key', () => {
+  expect(limitFindings([{ ...FULL, pausedUntil: 24 * HOUR }], 0)).toMatchObject([{ kind: 'limit_paused', level: 'bad' }])
 })
