@@ -16,7 +16,10 @@ async function stage() {
 
 it('lists exactly one tenant', async () => {
   const { own, read } = await stage()
-  expect(await read('jobs?concurrencyKey=42')).toMatchObject({ filter: { concurrencyKey: '42' }, jobs: [{ id: own.id }] })
+  expect(await read('jobs?concurrencyKey=42')).toMatchObject({
+    filter: { concurrencyKey: '42' },
+    jobs: [{ id: own.id }],
+  })
 })
 
 it('fails an operation with an ambiguous key whose request had no time to count the jobs', async () => {

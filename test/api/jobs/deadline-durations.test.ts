@@ -12,7 +12,9 @@ function stage() {
   const sleep = (ms: number) => done(new Promise<void>((resolve) => process.set(resolve, ms)))
   /** The hours from the `runAt` of each job to its deadline, newest first. */
   const spans = async (filter = {}) =>
-    (await done(hf.list(filter))).jobs.map(({ runAt, deadlineAt }) => deadlineAt && Math.round((deadlineAt - runAt) / HOUR))
+    (await done(hf.list(filter))).jobs.map(
+      ({ runAt, deadlineAt }) => deadlineAt && Math.round((deadlineAt - runAt) / HOUR),
+    )
   return { hf, done, sleep, spans, now: process.now() }
 }
 

@@ -41,7 +41,9 @@ it("one tenant's trouble stays that tenant's", async () => {
   }
 
   expect([...reported].filter((each) => each.startsWith('bad'))).toEqual([])
-  expect([...reported]).toContainEqual(expect.stringMatching(/^warn dead_letters: .*concurrency key 2 has 40 of the 40/))
+  expect([...reported]).toContainEqual(
+    expect.stringMatching(/^warn dead_letters: .*concurrency key 2 has 40 of the 40/),
+  )
   expect(HEALTHY.filter((tenant) => runs.get(tenant) !== 2)).toEqual([])
   expect(await done(hf.get(invoice.id))).toMatchObject({ state: 'scheduled' })
   const count = (filter: object) => done(hf.count(filter))

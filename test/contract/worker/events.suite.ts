@@ -28,7 +28,14 @@ export function eventsSuite({ harness }: SuiteContext): void {
       })
     await nextEvent(worker, 'completed')
     expect(seen.join()).toBe('active 1,handler 1,failed 1,retrying 1,active 2,handler 2,progress 2,completed 2')
-    expect(events[0]).toEqual({ jobId: id, type: 'task', queue: 'default', concurrencyKey: null, attempt: 1, workerId: worker.id })
+    expect(events[0]).toEqual({
+      jobId: id,
+      type: 'task',
+      queue: 'default',
+      concurrencyKey: null,
+      attempt: 1,
+      workerId: worker.id,
+    })
     for (const event of events) expect(event.input).toEqual(input)
     expect(JSON.stringify(events)).not.toMatch(/"secret"|marked text/)
   })

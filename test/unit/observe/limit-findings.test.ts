@@ -27,5 +27,7 @@ test.each<[string, Partial<LimitUsage>, string[]]>([
 })
 
 test('a long pause with a backlog is critical only without a key', () => {
-  expect(limitFindings([{ ...FULL, pausedUntil: 24 * HOUR }], 0)).toMatchObject([{ kind: 'limit_paused', level: 'bad' }])
+  expect(limitFindings([{ ...FULL, pausedUntil: 24 * HOUR }], 0)).toMatchObject([
+    { kind: 'limit_paused', level: 'bad' },
+  ])
 })

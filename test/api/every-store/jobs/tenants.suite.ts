@@ -10,7 +10,8 @@ const MINUTE = 60_000
 const HOUR = 60 * MINUTE
 const CHILDREN = new URL('../../../support/handlers/tenant-children.mjs', import.meta.url)
 const sync = defineJob<string>('sync', { concurrencyKey: (tenant) => tenant, retry: retry.none() })
-const failFor = (failing: string) => handle(sync, (tenant) => (tenant === failing ? Promise.reject(new Error('no')) : null))
+const failFor = (failing: string) =>
+  handle(sync, (tenant) => (tenant === failing ? Promise.reject(new Error('no')) : null))
 
 const enqueueFor = (hf: Holdfast, tenants: readonly string[]) =>
   hf.enqueueMany(tenants.map((input) => ({ job: sync, input })))
@@ -133,7 +134,9 @@ export function tenantSuite({ harness }: SuiteContext): void {
       expect(events).toEqual(['active acme', 'dead acme', 'dead acme'])
       expect(named()).toContain('DEADLINE_EXCEEDED')
       const texts = (await hf.findings()).filter(({ kind }) => kind === 'failing' || kind === 'dead_letters')
-      expect(texts.map(({ text }) => text)).toEqual(Array(2).fill(expect.stringContaining('concurrency key acme has 1')))
+      expect(texts.map(({ text }) => text)).toEqual(
+        Array(2).fill(expect.stringContaining('concurrency key acme has 1')),
+      )
       expect(await hf.metrics()).not.toContain('acme')
 
       const overview = async (options: object): Promise<string> => {
@@ -167,7 +170,10 @@ export function tenantSuite({ harness }: SuiteContext): void {
         ['INVALID_ARGUMENT', 1],
       ])
       expect([new Set(results.map(({ id }) => id)).size, none]).toEqual([count, []])
-      expect([await hf.count({ queue: 'children' }), await hf.count({ concurrencyKey: 'acme' })]).toEqual([count, count + 1])
+      expect([await hf.count({ queue: 'children' }), await hf.count({ concurrencyKey: 'acme' })]).toEqual([
+        count,
+        count + 1,
+      ])
       const second = await hf.get(results[1]?.id ?? '')
       expect([second?.input, Math.round(((second?.deadlineAt ?? 0) - (second?.runAt ?? 0)) / HOUR)]).toEqual([1, 24])
     })
