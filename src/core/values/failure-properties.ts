@@ -4,7 +4,7 @@ import { isHoldfastError } from '../errors.ts'
 import type { Failure } from '../job.ts'
 import { copyProperties, propertyKeysOf } from './error-properties.ts'
 import { httpFieldsOf } from './http-objects.ts'
-import { maskUserinfo } from './secret-text.ts'
+import { maskSecrets, maskUserinfo } from './secret-text.ts'
 
 const LIMITS = { bytesMax: 16_000, isJson: true }
 const FAILURE_KEYS = new Set(['code', 'message', 'name', 'stack', 'cause', 'permanent', 'snoozeScope', 'retryAfterMs'])
@@ -35,6 +35,13 @@ export function withProperties(failure: Failure, thrown: unknown): Failure {
 
 export const withoutProperties = ({ properties: _properties, ...failure }: Failure): Failure =>
   failure.cause ? { ...failure, cause: withoutProperties(failure.cause) } : failure
+
+/** For a reader other than the code that catches the error, which may need a whole URL. */
+export const withMaskedProperties = ({ properties, cause, ...failure }: Failure): Failure => ({
+  ...failure,
+  ...(cause && { cause: withMaskedProperties(cause) }),
+  ...(properties !== undefined && { properties: maskSecrets(properties) }),
+})
 
 export const propertiesOf = ({ properties }: Failure): object => JSON.parse(properties ?? '{}')
 

@@ -1,10 +1,12 @@
 /** Recognizes the objects of HTTP clients, so that a response can be stored without the credentials of its request. */
+import { SECRET_HEADERS } from './secret-text.ts'
 import { isPlainObject } from './type-checks.ts'
 
 const REQUEST_KEY = /^_?(config|options|req|request(_?(config|options|init))?)$/i
 const SECRET_KEY = /^(auth|authorization|credentials|password)$|(token|secret|api_?key)$/i
-const SECRET_HEADER = /authorization|cookie|(api-?key|token|secret)$/i
-const SECRET_HEADER_NAME = /^((proxy-)?authorization|(set-)?cookie|(x-.*)?api-key|x-.*(token|secret))$/i
+const SECRET_HEADER_NAME = new RegExp(`^(?:x-(?:.*-)?)?(?:${SECRET_HEADERS})$`, 'i')
+/** Among headers, a name that only resembles a secret one is left out too. */
+const SECRET_HEADER = new RegExp(`authorization|cookie|(?:${SECRET_HEADERS}|apikey|token|secret)$`, 'i')
 const FETCH_FIELDS = ['ok', 'status', 'statusText', 'redirected', 'headers']
 const NODE_FIELDS = ['ok', 'statusCode', 'statusMessage', 'headers', 'body']
 

@@ -23,6 +23,17 @@ it.each([
   ['POST /oauth?refresh_token=abc', 'POST /oauth?refresh_token=***'],
   ['GET /v1?page=2&api_key=abc&access_token=def failed', 'GET /v1?page=2&api_key=***&access_token=*** failed'],
   ['{"Authorization":"Basic YTpi=="}', '{"Authorization":"Basic ***"}'],
+  ['GET /v1/generate?key=abc&page=2', 'GET /v1/generate?key=***&page=2'],
+  ['curl -H "x-api-key: abc" -H "PRIVATE-TOKEN: def"', 'curl -H "x-api-key: ***" -H "PRIVATE-TOKEN: ***"'],
+  ['Authorization: Token abc', 'Authorization: Token ***'],
+  ['authorization: lin_api_0123456789abcdef', 'authorization: ***'],
+  [
+    String.raw`"GET /\r\nX-Auth-Token: abc\r\nCookie: a=b; c=d\r\n"`,
+    String.raw`"GET /\r\nX-Auth-Token: ***\r\nCookie: ***\r\n"`,
+  ],
+  ["{ 'x-goog-api-key': 'abc' }", "{ 'x-goog-api-key': '***' }"],
+  ["host=db password=abc sslpassword='d e' user=app", 'host=db password=*** sslpassword=*** user=app'],
+  ['"PGPASSWORD=abc psql"', '"PGPASSWORD=*** psql"'],
 ])('masks %s', (text, masked) => {
   expect([mask(text), mask(masked)]).toEqual([masked, masked])
 })
@@ -41,6 +52,10 @@ it.each([
   JSON.stringify('https://example.org\nada@example.org'),
   'at run (file:///C:/app/node_modules/@scope/name/index.js:1:2)',
   'Basic authentication failed for a@example.org',
+  'duplicate key=7; sort;key=name',
+  'authorization: denied, invalid cookie: too large',
+  'UPDATE users SET password = $1',
+  '{"x-api-key":null,"x-ratelimit-remaining-tokens":"7","max-token":"7"}',
 ])('leaves %s unchanged', (text) => {
   expect(mask(text)).toBe(text)
 })
