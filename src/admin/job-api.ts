@@ -256,6 +256,8 @@ export interface CauseInfo extends Cause {
   readonly firstCause?: string
   /** Set if all jobs have the same role. A `caller` failed with its sub-job, and is not a sub-job itself. */
   readonly role?: 'caller' | 'sub-job' | 'hook'
+  /** Set if all jobs are sub-jobs whose callers the user may not see. A redrive continues them only through those. */
+  readonly hasHiddenCallers?: true
   readonly types: readonly string[]
   readonly count: number
   /** How many of `count` were replayed. Absent if none was. */

@@ -7,7 +7,8 @@ import { decodeValue } from '../../backends/codec.ts'
 import type { StoredJob } from '../../backends/protocol/index.ts'
 import { isBlobRef, loadedLength } from '../../backends/value/blob-ref.ts'
 import { isUnavailable, isWrapped, unreadableError } from '../../backends/value/envelope.ts'
-import type { JobId } from '../../core/job.ts'
+import type { HookCause, JobId } from '../../core/job.ts'
+import { originOf } from '../../core/origin.ts'
 import { batchesOf } from '../../core/values/chunks.ts'
 import { type InputText, toInputText } from './input-text.ts'
 
@@ -18,7 +19,7 @@ export interface InputReadOptions {
   /** A larger input is not decoded, and its blob is not downloaded. */
   readonly bytesMax?: number
   /** Returns the part of the input that the user may see, or undefined to hide all of it. */
-  readonly redact?: (input: unknown, type: string) => unknown
+  readonly redact?: (input: unknown, type: string, hookOf?: HookCause) => unknown
   /** Is charged for the reads from the store. Downloads and decoding do not load the store. */
   readonly reader?: PacedReader | undefined
 }
@@ -50,7 +51,7 @@ async function loadText(job: StoredJob, backend: BackendActor, options: InputRea
   if (isWrapped(payload)) return { text: '', reason: isBlobRef(payload) ? 'blob' : 'encrypted' }
   try {
     const input = decodeValue(payload)
-    const shown = redact(input, job.type)
+    const shown = redact(input, job.type, originOf(job.metadata)?.hookOf)
     return shown === undefined && input !== undefined ? { text: '', reason: 'hidden' } : toInputText(shown)
   } catch {
     // One corrupt value must not block the search of all older jobs.
