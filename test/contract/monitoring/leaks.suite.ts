@@ -65,10 +65,15 @@ export function leaksSuite({ harness }: SuiteContext): void {
     })
 
     it.each([
-      ['nothing of a hidden queue', RESTRICTED, HIDDEN_MARK],
-      ['nothing that redact hides', REDACTING, REDACTED_MARK],
-      ['no input and no path of a URL to a user without inputs', WITHOUT_INPUTS, INPUT_MARK],
-    ])('shows %s', { timeout: 120_000 }, async (_name, user, mark) => {
+      ['nothing of a hidden queue', RESTRICTED, HIDDEN_MARK, null],
+      ['nothing that redact hides', REDACTING, REDACTED_MARK, [...REDACTED_TYPES, 'refund', 'ship']],
+      [
+        'no input and no path of a URL to a user without inputs',
+        WITHOUT_INPUTS,
+        INPUT_MARK,
+        ['post', 'pack', 'retried', 'mail', 'wallet', 'ship'],
+      ],
+    ])('shows %s', { timeout: 120_000 }, async (_name, user, mark, types) => {
       const hf = await buildScene(harness())
       const [admin, api] = [apiOf(hf, ADMIN), apiOf(hf, user)]
       await eventually(async () => (await admin.get('overview')).pendingChecks === undefined, 'all checks')
@@ -77,7 +82,8 @@ export function leaksSuite({ harness }: SuiteContext): void {
       const all = (await hf.list({ limit: 200 })).jobs
       const jobs = [
         ...all.filter(({ queue }) => queue === HIDDEN_QUEUE).slice(0, 1),
-        ...all.filter(({ queue }) => VISIBLE_QUEUES.includes(queue)),
+        // The routes of one job are requested only for the types that can have the mark.
+        ...all.filter(({ queue, type }) => VISIBLE_QUEUES.includes(queue) && (types?.includes(type) ?? true)),
       ]
       const targets = { jobs, operations: [] as string[], nowMs: harness().now() }
       const leaks: string[] = []

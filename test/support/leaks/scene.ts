@@ -47,6 +47,7 @@ const hiddenCaller = defineJob<string>(`${H}-caller`, hidden)
 const hiddenEntity = defineEntity<null, { ask: null }>(`${H}-entity`, { ...hidden, initial: () => null })
 const failing = defineJob<unknown>('post', visible)
 const succeeding = defineJob<unknown>('pack', visible)
+const mail = defineJob<null>('mail', visible)
 const hooked = defineJob<unknown>('reserve', { ...visible, onDead: hiddenHook })
 const caller = defineJob<string>('checkout', visible)
 const retried = defineJob<string>('retried', { queue: 'orders', retry: retry.fixed(2, '1h') })
@@ -69,7 +70,6 @@ function handlersFor(hf: Holdfast, failedId: () => JobId) {
     result: (ctx) => ctx.step('read', () => hf.result(failedId()), { retry: retry.none() }),
     open: (ctx) => ctx.invoke('call', hiddenUnhandled, H, { concurrencyKey: H }),
     nestedOpen: (ctx) => ctx.invoke('call', caller, 'open'),
-    backoff: (ctx) => ctx.step('send', failWith(WEBHOOK_ERROR), { retry: retry.fixed(2, '1h') }),
   }
   const call = (name: string, ctx: JobContext) => calls[name]?.(ctx)
   const report = async (ctx: JobContext, mark: string): Promise<void> => {
@@ -84,6 +84,7 @@ function handlersFor(hf: Holdfast, failedId: () => JobId) {
   }
   const handlers = [
     handle(caller, call),
+    handle(mail, (_input, ctx) => ctx.step('send', failWith(WEBHOOK_ERROR), { retry: retry.fixed(2, '1h') })),
     handle(retried, (_input, ctx) =>
       hf.result(failedId()).catch((error: unknown) => {
         ctx.log.warn({ url: WEBHOOK_ERROR }, WEBHOOK_ERROR)
@@ -145,6 +146,7 @@ export async function buildScene(harness: Harness): Promise<Holdfast> {
     ...['post', 'unhandled'].map((type) => hf.enqueue(hiddenCaller, type)),
     hf.enqueue(retried, ''),
     hf.enqueue(hooked, null),
+    hf.enqueue(mail, null),
     hf.enqueue(pay, REDACTED_MARK, marked(REDACTED_MARK, 'pay')),
     hf.enqueue(succeeding, null, { after: failedId }),
     hf.enqueue(succeeding, null, { after: pendingId }),
