@@ -67,8 +67,7 @@ async function serve(
     if (!LOOPBACK.test(host))
       context.warn(`--host ${host}: traffic is not encrypted; put a TLS proxy in front of the dashboard`)
     const printedToken = token?.isGenerated === true ? token.value : null
-    context.output.result({ url, ...(printedToken !== null && { enqueueToken: printedToken }) }, () => {
-      context.output.line(url)
+    context.output.link({ url, ...(printedToken !== null && { enqueueToken: printedToken }) }, () => {
       if (printedToken !== null) context.output.line(`Bearer token for POST /api/jobs: ${printedToken}`)
       context.output.line({ text: 'Anyone with this link has full access. Press Ctrl-C to stop.', style: 'dim' })
     })

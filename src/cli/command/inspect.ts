@@ -44,8 +44,7 @@ export const inspectCommand: Command = {
       if (error !== null) throw new UsageError(`--port: ${error.message}; choose another port, or omit the flag`)
       const url = `http://${HOST}:${(server.address() as AddressInfo).port}/?key=${key}`
       await withSignals(async ({ first }) => {
-        output.result({ url }, () => {
-          output.line(url)
+        output.link({ url }, () => {
           const text = `The page from ${inspector.origin} receives IDs, names, states and errors, but no values. Press Ctrl-C to stop.`
           output.line({ text, style: 'dim' })
         })
