@@ -53,7 +53,7 @@ function visibleFacts(record: JobRecord, facts: ExplainContext, viewer: Viewer) 
   const context: ExplainContext = {
     ...rest,
     ...(caller && isVisible(caller) && { caller }),
-    ...(hookJob && isVisible(hookJob) && { hookJob }),
+    ...(hookJob && (isVisible(hookJob) ? { hookJob } : { hasHiddenHook: true })),
     ...(replayedAs && (isVisible(replayedAs) ? { replayedAs } : { isReplayed: true })),
     ...(parents && { parents: parents.filter(isVisible) }),
     ...(subJobs && {
