@@ -153,6 +153,8 @@ export interface QueueRow {
   readonly doneInMs: number | null
   /** The time until the next job may start. Absent unless the queue's rate limit holds back its ready jobs. */
   readonly nextStartInMs?: number
+  /** The starts that the rate limit has left. Set only if the ready jobs need more, so that `doneInMs` is unknown. */
+  readonly startsLeft?: number
   /** The change in ready jobs per second, or null if there are too few samples. */
   readonly growth: number | null
   readonly lastHour: readonly (number | null)[]
@@ -175,7 +177,7 @@ export interface Queues extends ApiResponse, Pick<Overview, 'pendingChecks'> {
   readonly verdicts: readonly Finding[]
 }
 
-/** `GET queues/:queue` */
+/** `GET queues/:queue`. With the parameter `fresh`, the policy is read again. */
 export interface QueueDetail extends ApiResponse {
   /** False if the name has no jobs, limits, workers or recent history. */
   readonly exists: boolean
@@ -209,10 +211,14 @@ export interface QueueUpdate {
   /** When the pause ends. By default, it lasts until the queue is resumed. */
   readonly until?: number
   readonly limits?: Readonly<Record<string, unknown>>
+  /** Fields of the policy as the user saw them, or null for absent ones. The request fails with 409 if they differ. */
+  readonly seen?: Readonly<Record<string, unknown>>
 }
 
 export interface QueueUpdateResult extends ApiResponse {
   readonly outcome: 'done'
+  /** The stored pause, after a request to pause. */
+  readonly pause?: Pause
   /** The pause that a resume has ended. Absent if there was none. */
   readonly endedPause?: Pause
 }
@@ -224,7 +230,7 @@ export interface KeyRow extends KeyInfo {
 
 /** `GET queues/:queue/keys` */
 export interface QueueKeys extends ApiResponse {
-  /** The keys with the most waiting and running jobs, followed by other paused keys. */
+  /** The keys with the most waiting and running jobs, followed by other keys with a pause or an override. */
   readonly keys: readonly KeyRow[]
   /** The ready jobs whose key is paused or at a limit, among all keys that were read. */
   readonly blocked: Count
@@ -238,9 +244,13 @@ export interface QueueKeys extends ApiResponse {
 export interface KeyUpdate {
   readonly requestId: string
   readonly key: string
-  readonly paused: boolean
+  readonly paused?: boolean
   readonly reason?: string
   readonly forMs?: number
+  /** Removes the key's override. Cannot be combined with `paused`. */
+  readonly override?: null
+  /** The request fails with 409 if one of these fields differs. */
+  readonly seen?: Partial<Pick<KeyInfo, 'pause' | 'override'>>
 }
 
 /** `GET workers` */
@@ -264,6 +274,14 @@ export interface Schedules extends ApiResponse {
   readonly hasMore: boolean
 }
 
+export interface ScheduleActionResult extends ApiResponse {
+  readonly outcome: 'done'
+  /** The job, after `run`. */
+  readonly id: string | null
+  /** True if `run` enqueued no job, because the job `id` already has its key. Absent otherwise. */
+  readonly deduplicated?: true
+}
+
 /** `GET topics`; `POST topics/:topic/fail-head` with `{ partition, id, reason, requestId }`. */
 export interface Topics extends ApiResponse {
   readonly topics: readonly {
@@ -282,7 +300,7 @@ export interface StreamGroupRow extends GroupInfo {
   readonly worst: number | null
   /** When the next unread event of that partition was published, or null if that was not queried. */
   readonly nextAt: number | null
-  /** Why the live consumers have stopped a partition, as of their last heartbeats. Absent if none has. */
+  /** Why the consumers have stopped a partition, as of their last heartbeats, even if they have died since. */
   readonly errors?: readonly string[]
 }
 

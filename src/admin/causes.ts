@@ -1,6 +1,6 @@
 /**
  * Groups dead letters by cause. Two failures have the same cause if their code, error name, step and first application
- * stack frame are equal, and their messages differ only in quoted strings, IDs, and numbers other than status codes.
+ * stack frame are equal, and their messages differ only in IDs, and in quoted strings and numbers other than codes.
  * The UI calls a cause an "error group".
  */
 import { createHash } from 'node:crypto'
@@ -40,13 +40,19 @@ const isStatusCode = (number: string, before: string, after: string): boolean =>
     ? /^\d{1,5}$/.test(number)
     : ERROR_STATUS.test(number) && !BEFORE_ID.test(before) && !UNIT.test(after)
 
+/** A quoted word such as `card_declined` counts as an error code, unless it follows a word that announces an ID. */
+const QUOTED_CODE = /^.(?:[a-z]+(?:_[a-z]+)+|[A-Z]+(?:_[A-Z]+)+).$/
+
+const maskQuoted = (quoted: string, at: number, line: string): string =>
+  QUOTED_CODE.test(quoted) && !BEFORE_ID.test(line.slice(0, at)) && !line.endsWith('step ', at) ? quoted : '‹…›'
+
 /** The parts of a step's name that differ between the turns of a loop, as in `page-7` or `send:<uuid>`. */
 const VARIABLE_IN_STEP =
   /(?<![\p{L}\p{N}])(?:[\w.+-]+@[\w.-]+|[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+|(?=[a-z]*\d)[a-z\d]{12,})(?![\p{L}\p{N}])/giu
 
 /** Returns the first line of a message, with placeholders for the parts that vary between jobs. */
 export function normalizeMessage(message: string): string {
-  const masked = firstLine(message).replace(QUOTED_TEXT, '‹…›').replace(WORD, maskWord)
+  const masked = firstLine(message).replace(QUOTED_TEXT, maskQuoted).replace(WORD, maskWord)
   return masked.replace(/\s+/g, ' ').trim()
 }
 

@@ -100,6 +100,8 @@ export interface Jobs extends ApiResponse {
   /** With `input`: true if the inputs passed through `redact` before the search. */
   readonly isRedacted?: boolean
   readonly jobs: readonly JobRow[]
+  /** With `watched`: when the shared page was read from the store. */
+  readonly readAt?: number
   /** Null on the last page. */
   readonly cursor: string | null
   /** The number of jobs that were checked against the filter for this page. */
@@ -248,6 +250,8 @@ export interface JobActionResult extends ApiResponse {
   readonly outcome: string
   /** The ID of the new job after a replay. Null for other actions. */
   readonly id: JobId | null
+  /** For `cancel`: the sub-jobs and dependent jobs that were cancelled too. Absent if there are none. */
+  readonly related?: number
 }
 
 /** A group of dead letters with the same cause. See `causes.ts` for the grouping rules. */
@@ -294,7 +298,7 @@ export interface OperationRequest {
   readonly expect: number | null
   /** Spreads the start of replays over this duration. 0 starts them all immediately. */
   readonly overMs: number
-  /** Also replays the jobs that were cancelled because these dead letters failed. */
+  /** Also replays the jobs that were cancelled because these jobs failed or were cancelled. */
   readonly children?: boolean
   /** Reuses the results of finished steps. Without it, a failed job that has such steps counts as failed. */
   readonly resume?: boolean
@@ -319,6 +323,8 @@ export interface Operation extends ApiResponse {
   readonly isRedrive?: true
   readonly state: 'waiting' | 'running' | 'done' | 'stopped' | 'failed'
   readonly done: number
+  /** The sub-jobs and dependent jobs that were cancelled too, and are not part of `done`. Absent if there are none. */
+  readonly related?: number
   readonly skipped: number
   readonly failed: number
   /** Why the first jobs failed. */

@@ -14,6 +14,7 @@ import { toRecord } from '../jobs/job-record.ts'
 import { readRecord } from '../jobs/replay-links.ts'
 import { attachedGroups } from '../subjobs/sub-job-tree.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
+import type { RelatedCancellations } from './related-cancellations.ts'
 
 /** A `stopping` job will be cancelled, but its handler may still react to its sub-jobs. */
 type Status = 'continuing' | 'stopping' | 'stopped'
@@ -30,6 +31,9 @@ export class CallersFirst {
   readonly #stoppedIds = new Set<JobId>()
   /** The callers that were changed early, and that a later page will still list. */
   readonly #countedIds = new Set<JobId>()
+  #related: RelatedCancellations | undefined
+  /** The jobs of the last page's `related` that were cancelled without being counted as done. */
+  relatedCount = 0
 
   constructor(
     private readonly task: BulkTask,
@@ -38,9 +42,16 @@ export class CallersFirst {
   ) {}
 
   /** Returns the outcomes of the jobs and of the callers that had to come first. */
-  async process(page: readonly JobRecord[], concurrency: number, signal: AbortSignal): Promise<readonly Outcome[]> {
+  async process(
+    page: readonly JobRecord[],
+    concurrency: number,
+    signal: AbortSignal,
+    related?: RelatedCancellations,
+  ): Promise<readonly Outcome[]> {
     for (const cache of [this.#changes, this.#statuses, this.#stoppedIds]) cache.clear()
     const jobs = page.filter(({ id }) => !this.#countedIds.delete(id))
+    this.#related = related
+    await related?.watch(jobs.map(({ id }) => id))
     for (const batch of batchesOf(jobs, concurrency)) {
       signal.throwIfAborted()
       await Promise.all(batch.map((job) => this.#change(job)))
@@ -48,7 +59,10 @@ export class CallersFirst {
     const listedIds = new Set(jobs.map(({ id }) => id))
     for (const id of this.#changes.keys())
       if (!listedIds.has(id) && (this.task.ids !== undefined || !this.#stoppedIds.has(id))) this.#countedIds.add(id)
-    return Promise.all(this.#changes.values())
+    const outcomes = await Promise.all(this.#changes.values())
+    const doneIds = [...this.#changes.keys()].filter((_id, index) => outcomes[index] === 'done')
+    this.relatedCount = (await related?.count(new Set(doneIds))) ?? 0
+    return outcomes
   }
 
   #change(job: JobRecord): Promise<Outcome> {
@@ -64,6 +78,8 @@ export class CallersFirst {
     const endsWithCaller = status !== 'continuing' && (await this.#isAttached(job))
     // The caller cancels its attached sub-jobs itself, once it has stopped.
     if (endsWithCaller && status === 'stopping') return 'skipped'
+    // A caller from a later page is not watched yet.
+    await this.#related?.watch([job.id])
     const outcome = await this.calls.cancel(job.id)
     if (outcome !== 'requested') this.#stoppedIds.add(job.id)
     return outcome === 'already_terminal' || endsWithCaller ? 'skipped' : 'done'

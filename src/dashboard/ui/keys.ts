@@ -53,7 +53,7 @@ addEventListener('keydown', (event) => {
 /** Moves the focus to the link of the next or previous row. */
 export function focusAdjacentRow(direction: 1 | -1): void {
   const rows = [...document.querySelectorAll<HTMLElement>('main .row-link')]
-  const currentIndex = rows.findIndex((row) => row.closest('tr')?.contains(document.activeElement))
+  const currentIndex = rows.findIndex((row) => row.closest('tr, li')?.contains(document.activeElement))
   const startIndex = direction === 1 ? 0 : rows.length - 1
   const next = rows[currentIndex === -1 ? startIndex : currentIndex + direction]
   next?.focus()

@@ -2,7 +2,7 @@
 import type { GroupInfo } from '../../definitions/stream.ts'
 import { formatDuration, pluralize } from '../explain/wording.ts'
 import { type Finding, finding } from './finding.ts'
-import { GRACE_MS } from './rules.ts'
+import { GRACE_MS, hasNoConsumer } from './rules.ts'
 
 interface Group extends GroupInfo {
   /** When the next event of the most urgent partition was published, or null if that was not read. */
@@ -15,7 +15,8 @@ type Stream = { readonly stream: string; readonly groups: readonly Group[] }
 export const consumerFindings = (streams: readonly Stream[], readAt: number): readonly Finding[] =>
   streams.flatMap(({ stream, groups }) => groups.flatMap((group) => groupFindings(stream, group, readAt)))
 
-function groupFindings(stream: string, { group, lag, partitions, nextAt }: Group, readAt: number): readonly Finding[] {
+function groupFindings(stream: string, info: Group, readAt: number): readonly Finding[] {
+  const { group, lag, partitions, nextAt } = info
   const lagMs = Math.max(0, readAt - (nextAt ?? readAt))
   const backlog = `${pluralize(lag, 'event')} behind${nextAt === null ? '' : `, next event ${formatDuration(lagMs)} old`}`
   const report = (kind: Finding['kind'], level: Finding['level'], problem: string): readonly Finding[] => [
@@ -30,7 +31,7 @@ function groupFindings(stream: string, { group, lag, partitions, nextAt }: Group
     )
   if (lagMs < GRACE_MS) return []
   // A group that is read manually has no consumer either, so this is only a warning.
-  return partitions.every(({ consumer }) => consumer === null)
+  return hasNoConsumer(info)
     ? report('no_consumer', 'warn', 'no live consumer')
     : report('consumer_lagging', 'warn', 'the consumers are lagging')
 }

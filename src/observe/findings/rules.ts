@@ -38,6 +38,9 @@ export function partitionHealth({ depth, head, owner }: Partition): PartitionHea
 
 export const hasStopped = ({ partitions }: GroupInfo): boolean => partitions.some(({ isStopped }) => isStopped)
 
+export const hasNoConsumer = ({ partitions }: GroupInfo): boolean =>
+  partitions.every(({ consumer }) => consumer === null)
+
 type Schedule = Pick<ScheduleInfo, 'isPaused' | 'nextAt'>
 
 export const isOverdue = ({ isPaused, nextAt }: Schedule, nowMs: number): boolean =>

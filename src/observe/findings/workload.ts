@@ -62,6 +62,7 @@ interface QueueRow {
   readonly slots: number
   readonly isCrowdedOut: boolean
   readonly growth: number | null
+  readonly nextStartInMs?: number
 }
 
 type QueueSeries = ReturnType<typeof byQueue>
@@ -193,6 +194,11 @@ function growingFinding(
   const finding = { level: 'warn', kind: 'growing', subject: queue, queue, weight: ready.count, text } as const
   // Jobs that no worker can run pile up however fast the other types are.
   if (unhandled !== undefined) return { ...finding, advice: unhandled.advice ?? ADVICE.no_handler }
+  const { rate } = row.policy
+  if (rate !== null && row.nextStartInMs !== undefined) {
+    const limit = `the queue is at its rate limit of ${formatNumber(rate.limit)} per ${formatDuration(rate.perMs)}`
+    return { ...finding, text: `${text}; ${limit}`, advice: ADVICE.rate_backlog }
+  }
   const recent = recentMinutes(minutes, nowMs)
   const busiest = withMostSlotTime(sumByType(recent))
   if (busiest === undefined) return finding
@@ -319,7 +325,7 @@ const FAILING_ADVICE: Readonly<Record<ErrorSource, string>> = {
   retries: `List the jobs (holdfast jobs --state retry_wait), and fix the cause of their error (holdfast explain). The jobs retry by themselves. Redrive any that become dead letters. ${OUTAGE_ADVICE}`,
   dead_letters: ADVICE.failing,
   retried:
-    "No failed job is waiting now. Find the errors under Top errors on the dashboard or in the workers' logs, and fix their cause.",
+    "No failed job is waiting now. If the failures have stopped, this finding ends by itself. Otherwise, find the errors under Top errors on the dashboard or in the workers' logs.",
 }
 
 /** Selects the place that has most of the recent failures of these queues. `series` has the minutes of each queue. */
@@ -363,7 +369,10 @@ function isRepaired(row: QueueRow, minutes: readonly SeriesBucket[], nowMs: numb
   const hasRetries = countRetrying(row, recentMinutes(minutes, nowMs)) > 0
   if (hasRetries || hasDeadLetters || outcomeIn(sum, 'completed') === 0) return false
   const latest = sumBuckets(minutes.filter(({ at }) => at + 60_000 > nowMs - GRACE_MS))
-  return failedCount(latest) + unrecoveredTries(latest) === 0
+  const dead = outcomeIn(sum, 'dlq')
+  // An outage that went on would have left new retries or open dead letters, so a redrive needs no quiet minute.
+  const isRedriven = dead > 0 && Math.min(counts.dlq.replayed ?? 0, outcomeIn(latest, 'completed')) >= dead
+  return isRedriven || failedCount(latest) + unrecoveredTries(latest) === 0
 }
 
 /**

@@ -1,7 +1,8 @@
 /** Checks that the dashboard's requests act only on the jobs and waits that they name, and report true figures. */
 import { type DashboardPerson, defineJob, type Holdfast, handle, retry } from 'holdfast'
 import { describe, expect, it } from 'vitest'
-import type { Causes, Job, JobLogs, Jobs, Operation, OperationCount } from '#dist/src/admin/job-api.js'
+import type { Problem, QueueKeys, QueueUpdateResult, ScheduleActionResult } from '#dist/src/admin/api.js'
+import type { Causes, Job, JobActionResult, JobLogs, Jobs, Operation, OperationCount } from '#dist/src/admin/job-api.js'
 import type { JobTypeDetail, JobTypes } from '#dist/src/admin/type-api.js'
 import { eventually } from '../../support/event.ts'
 import { flowOf, runFlows, startFlows } from '../../support/order-flow.ts'
@@ -27,6 +28,75 @@ const asOfNow = (): number => Date.now() + 60_000
 
 export function dashboardActionsSuite({ harness }: SuiteContext): void {
   describe('dashboard actions', () => {
+    it('counts the sub-jobs and dependent jobs that a cancellation has reached', async () => {
+      const hf = await harness().connect()
+      const api = apiOf(hf, SHOP_ONLY)
+      const [checkout, pay] = [defineJob('checkout', { queue: 'shop' }), defineJob('pay', { queue: 'hr' })]
+      const roots = await hf.enqueueMany(Array(3).fill({ job: checkout, input: null }))
+      for (const { id } of roots) {
+        const child = await hf.enqueue(pay, null, { after: id })
+        await hf.enqueue(pay, null, { after: [id, child.id] })
+        await hf.enqueue(pay, null, { after: id, onParentFailure: 'wait' })
+      }
+      const worker = await hf.worker({ handlers: [handle(checkout, (_, ctx) => ctx.invoke('pay', pay, null))] })
+      await eventually(async () => (await hf.stats()).counts.scheduled === 3, 'the callers are suspended')
+      await worker.stop()
+      expect(await api<JobActionResult>(`jobs/${roots[0]?.id}/cancel`, {})).toMatchObject({ related: 3 })
+      const { id } = await api<Operation>('operations', { action: 'cancel', filter: {}, asOf: asOfNow() })
+      await hf.result(id)
+      expect(await api<Operation>(`operations/${id}`)).toMatchObject({ done: 2, related: 6 })
+      expect((await hf.stats()).counts.cancelled).toBe(12)
+    })
+
+    it('counts a dependent job once if the cancellation selects it too', async () => {
+      const hf = await harness().connect()
+      const api = apiOf(hf)
+      let after = await hf.enqueue('task', null)
+      for (let link = 0; link < 3; link += 1) after = await hf.enqueue('task', null, { after: after.id })
+      const { id } = await api<Operation>('operations', { action: 'cancel', filter: {}, asOf: asOfNow() })
+      await hf.result(id)
+      const { done, related = 0 } = await api<Operation>(`operations/${id}`)
+      expect(done + related).toBe(4)
+    })
+
+    it('replaces only the pause, the limit or the override that the user has seen', async () => {
+      const hf = await harness().connect()
+      const api = apiOf(hf, SHOP_ONLY)
+      for (const [path, target] of [
+        ['queues/shop', {}],
+        ['queues/shop/keys', { key: 'acme' }],
+      ] as const) {
+        const { pause } = await api<QueueUpdateResult>(path, { ...target, paused: true, seen: { pause: null } })
+        await hf.pause('shop', { ...target, by: 'Bob' })
+        expect(await api(path, { ...target, paused: true, seen: { pause: null } })).toMatchObject({ status: 409 })
+        const refusal = await api<Problem>(path, { ...target, paused: false, seen: { pause } })
+        expect(refusal).toMatchObject({ status: 409, error: { details: { current: { pause: { by: 'Bob' } } } } })
+        const seen = refusal.error.details?.current
+        expect(await api(path, { ...target, paused: false, seen })).toMatchObject({ status: 200 })
+      }
+      await hf.setPolicy('shop', { rate: { limit: 100, per: '1d' } })
+      const limits = { rate: { limit: 90, per: '1s' } }
+      expect(await api('queues/shop', { limits, seen: { rate: null } })).toMatchObject({ status: 409 })
+      expect(await api('queues/shop', { limits, seen: { rat: null } })).toMatchObject({ status: 400 })
+      expect(await hf.policy('shop')).toMatchObject({ paused: false, rate: { limit: 100 } })
+
+      await hf.setKeyPolicy('shop', 'acme', { maxInFlight: 2 })
+      const [{ override } = {}] = (await api<QueueKeys>('queues/shop/keys')).keys
+      const removal = { key: 'acme', override: null, seen: { override } }
+      expect(await apiOf(hf, { can: ['pause'] })('queues/shop/keys', removal)).toMatchObject({ status: 403 })
+      expect(await api('queues/shop/keys', removal)).toMatchObject({ status: 200 })
+      expect((await hf.keys('shop', { keys: ['acme'] })).keys).toMatchObject([{ override: null }])
+    })
+
+    it('reports a run of a unique schedule that enqueued no job', async () => {
+      const hf = await harness().connect()
+      await hf.schedule('sync', defineJob('sync', { unique: () => 'all' }), null, { cron: '0 0 29 2 *' })
+      const run = () => apiOf(hf)<ScheduleActionResult>('schedules/sync/run', {})
+      const first = await run()
+      expect(first).not.toHaveProperty('deduplicated')
+      expect(await run()).toMatchObject({ id: first.id, deduplicated: true })
+    })
+
     it('runs the backoffs of a bulk retry, and ends no sleep or wait', async () => {
       const hf = await harness().connect()
       const api = apiOf(hf)

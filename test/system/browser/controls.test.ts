@@ -1,22 +1,14 @@
 /** Tests in Chromium the dialogs, and the screens of queues, limits, schedules, topics, workers, streams and machines. */
-import { randomUUID } from 'node:crypto'
-import { type DashboardOptions, defineJob, defineLimit, handle, retry } from 'holdfast'
+import { defineJob, defineLimit, handle, retry } from 'holdfast'
 import { defineMachine, durableActor, handleMachine } from 'holdfast/xstate'
 import type { Browser } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { createMachine, fromPromise } from 'xstate'
-import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
-import { openClient } from '#dist/src/client/client.js'
-import { systemClock, systemTimers } from '#dist/src/core/clock.js'
-import { systemRandom } from '#dist/src/core/random.js'
 import { launchChromium } from '../../support/chromium.ts'
-import { serve } from '../../support/dashboard.ts'
 import { eventually, gate } from '../../support/event.ts'
 import { expectEventually } from '../../support/expect-eventually.ts'
+import { pageScene } from '../../support/page-scene.ts'
 import * as protocol from '../../support/protocol.ts'
-import { silent } from '../../support/silent.ts'
-
-type User = Awaited<ReturnType<NonNullable<DashboardOptions['authorize']>>>
 
 const send = defineJob('send', { queue: 'mail' })
 const ship = defineJob('ship', { topic: 'orders', key: () => 'a' })
@@ -27,50 +19,7 @@ beforeAll(async () => {
 })
 afterAll(() => browser?.close())
 
-/** A store of its own and a page. `ago` turns back the store's clock, to set up the past. */
-async function scene() {
-  let [agoMs, user]: [number, User] = [0, 'act']
-  const clock = { now: () => systemClock.now() - agoMs, monotonic: () => systemClock.monotonic() }
-  const platform = { clock, timers: systemTimers, random: systemRandom }
-  const store = new MemoryBackend(randomUUID(), {
-    ...platform,
-    namespace: 'test',
-    warn: () => {},
-    openDeadlineMs: 1_000,
-  })
-  const hf = await openClient({
-    ...platform,
-    backend: store,
-    options: { logger: silent, topics: { orders: { partitions: 2 } } },
-  })
-  const url = await serve(hf.dashboard({ authorize: () => user }))
-  const page = await browser.newPage({ reducedMotion: 'reduce' })
-  onTestFinished(async () => {
-    await page.close()
-    await hf.close()
-  })
-  const writes: string[] = []
-  page.on('request', (request) => request.method() === 'POST' && writes.push(new URL(request.url()).pathname))
-  return {
-    hf,
-    store,
-    page,
-    writes,
-    dialog: page.getByRole('dialog'),
-    button: (name: string) => page.getByRole('button', { name }),
-    see: (text: string | RegExp) => page.getByText(text).first().waitFor(),
-    focused: () => page.evaluate('document.activeElement.ariaLabel ?? document.activeElement.textContent'),
-    open: (path: string, as: User = 'act') => {
-      user = as
-      return page.goto(`${url}${path}`)
-    },
-    ago: async (ms: number, setUp: () => Promise<unknown>) => {
-      agoMs = ms
-      await setUp()
-      agoMs = 0
-    },
-  }
-}
+const scene = () => pageScene(browser)
 
 describe('a dialog', () => {
   test('closes on Back, and does not open on another page', async () => {
@@ -144,6 +93,7 @@ test('the limits dialog keeps the period, and rejects a typo', async () => {
   })
   await open('/queues/mail')
   await button('Edit…').click()
+  await dialog.waitFor()
   expect(await dialog.locator('option:checked').allTextContents()).toEqual(['per day', 'per 150 min', 'per second'])
   await dialog.getByLabel('Rate limit', { exact: true }).fill('500')
   const concurrency = dialog.getByLabel('Concurrency', { exact: true })

@@ -272,7 +272,7 @@ test('shows steps, sends a signal, replays from a step and wakes the job', async
   await page.getByText('1234567890123456789 has more digits').waitFor()
   await page.getByLabel('Value (JSON').fill('{"by":"ada"}')
   await page.getByRole('button', { name: 'Send', exact: true }).click()
-  await page.getByText('Signal delivered').waitFor()
+  await page.getByText('Signal sent').waitFor()
   await runOrders(hf)
   expect(await hf.result(id)).toEqual({ by: 'ada' })
 

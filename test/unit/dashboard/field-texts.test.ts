@@ -10,6 +10,20 @@ test.each(['3-', '1e999', '1,000', '1.5', '0x10', '1 0', 'none', '9'.repeat(20)]
 })
 
 test.each([
+  [{ limit: 1_000, burst: 200 }, '5', 5],
+  [{ limit: 100, burst: 200 }, '5', 5],
+  [{ limit: 1_000, burst: 200 }, '500', 200],
+  [{ limit: 100, burst: 200 }, '150', 200],
+])('the burst of %o after the limit becomes %s', (stored, limit, burst) => {
+  const fields = toFields({ rate: { ...stored, perMs: 60_000 } })
+  expect(toLimits({ ...fields, rate: { ...fields.rate, limit } }).rate).toEqual({
+    limit: Number(limit),
+    per: 60_000,
+    burst,
+  })
+})
+
+test.each([
   ['*/15 * * * *', 'every 15 minutes'],
   ['*/1 * * * *', 'every minute'],
   ['0 0 3 * * *', 'every day at 03:00'],

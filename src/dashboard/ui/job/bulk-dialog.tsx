@@ -6,13 +6,16 @@
 import { signal, useSignal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
 import type { Count, OperationCount, OperationRequest } from '../../../admin/job-api.ts'
+import { hasOnlyFailedStates } from '../../../admin/jobs/job-query.ts'
 import { openDialog } from '../parts/dialog.tsx'
-import { Checkbox, SelectField } from '../parts/form.tsx'
+import { SelectField } from '../parts/form.tsx'
 import { count, plural } from '../parts/format.ts'
 import { post } from '../requests.ts'
 import {
   ACTION_LABELS,
   type Action,
+  CancelEffects,
+  ChildrenField,
   ResumeFields,
   resumeOptions,
   type Selection,
@@ -117,11 +120,12 @@ function openBulkDialog(
           {ids === undefined && `This affects only ${noun} that matched when the list was loaded. `}
           {DESCRIPTIONS[action]}
         </p>
+        {action === 'cancel' && <CancelEffects />}
         {waiting > 0 && <p>{describeWaiting(waiting)}</p>}
         {action === 'replay' && <p class="muted">{REPLAY_NOTE}</p>}
         {action === 'replay' && <ResumeFields isResumed={isResumed} afterHook={afterHook} />}
         {action === 'replay' && <SelectField label="Start the new jobs" choice={overMs} options={SPREAD_OPTIONS} />}
-        {action === 'replay' && filter.states?.join() === 'dlq' && <ChildrenField />}
+        {action === 'replay' && hasOnlyFailedStates(filter) && <ChildrenField isChecked={withChildren} />}
       </>
     ),
     label: action === 'retry' ? `Run ${count(total)} now` : `${verb} ${count(total)}`,
@@ -141,11 +145,3 @@ function openBulkDialog(
       }),
   })
 }
-
-const ChildrenField = () => (
-  <Checkbox
-    label="Also replay the jobs that were cancelled because these failed"
-    isChecked={withChildren.value}
-    onChange={(isChecked) => (withChildren.value = isChecked)}
-  />
-)

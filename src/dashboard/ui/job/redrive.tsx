@@ -8,17 +8,14 @@ import { openDialog } from '../parts/dialog.tsx'
 import { SelectField } from '../parts/form.tsx'
 import { count } from '../parts/format.ts'
 import { showToast } from '../parts/toast.tsx'
-import { fetchOnce, mutate, session } from '../requests.ts'
+import { fetchOnce, mutate } from '../requests.ts'
 import { jobApiPath, jobPath, navigate } from '../routes.ts'
 import { type Counted, describeTotal, SPREAD_OPTIONS, withCount } from './bulk-dialog.tsx'
-import { HookField, type Selection, startOperation } from './operation-dialog.tsx'
+import { canReplayChildren, HookField, type Selection, startOperation } from './operation-dialog.tsx'
 
 /** How long the job page waits for its operation, before it shows the operation's page instead of the new job. */
 const POLLS_MAX = 20
 const POLL_MS = 100
-
-/** Descendants can be in any queue. */
-const includesDescendants = (): boolean => session.value?.queues === null
 
 const toRequest = (
   { filter, ids, total, asOf }: Omit<Selection, 'total'> & Partial<Counted>,
@@ -36,7 +33,7 @@ const toRequest = (
 const Description = () => (
   <>
     <p>A redrive skips the steps that have finished, and keeps the idempotency keys of the others.</p>
-    {includesDescendants() ? (
+    {canReplayChildren() ? (
       <p class="muted">Jobs that the failure has cancelled run too. A sub-job is redriven through its caller.</p>
     ) : (
       <p>

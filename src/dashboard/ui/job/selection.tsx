@@ -28,7 +28,8 @@ export function Selection({ list }: { list: JobList }) {
     if (ids.length === 0 || !isAllowed(action)) return
     confirmOperation(action, {
       ids,
-      filter: selectedJobs.every(({ state }) => state === 'completed') ? { states: ['completed'] } : {},
+      // The dialog of a replay offers its options by state.
+      filter: action === 'replay' ? { states: [...new Set(selectedJobs.map(({ state }) => state))] } : {},
       total: { count: ids.length, isMore: false },
       asOf: latest.peek()?.nowMs ?? 0,
     })
@@ -85,16 +86,18 @@ function statesOf({ states = [], waitingFor }: JobFilter): readonly JobState[] {
  * Offered only if the user has filtered by state, so that an unfiltered list cannot replay completed jobs by accident.
  */
 export function AllMatchingMenu({ list }: { list: JobList }) {
-  const response = list.latest.value
+  const response = list.loaded.value
   const actions = actionsFor(statesOf(response?.filter ?? {}))
   if (response === null || actions.length === 0 || (response.jobs.length === 0 && response.cursor === null)) return null
-  const { nowMs: asOf, total, filter } = response
-  // The results of a search by input can only be selected by ID.
-  if (filter.input !== undefined) return null
+  const { nowMs, readAt: asOf = nowMs, filter } = response
+  // The first total can be missing or come from an older count.
+  const { total } = (list.newer.value === 0 && list.latest.value) || response
+  // Once the list has been polled again, only the server knows how many of its jobs still match.
+  const known = response === list.latest.value && asOf === nowMs ? total : null
   const open = total && { count: openCount(total), isMore: total.isMore }
   const canRedrive =
     actions.includes('replay') && filter.states?.join() === 'dlq' && filter.replayed !== true && open?.count !== 0
-  const redrive = { label: 'Redrive…', run: () => openRedrive({ filter, total: open, asOf }) }
+  const redrive = { label: 'Redrive…', run: () => openRedrive({ filter, total: known && open, asOf }) }
   return (
     <Menu
       label={
@@ -110,7 +113,7 @@ export function AllMatchingMenu({ list }: { list: JobList }) {
         ...actions.map((action) => ({
           label: `${ACTION_LABELS[action].verb}…`,
           isDestructive: action === 'cancel' || action === 'remove',
-          run: () => confirmOperation(action, { filter, total, asOf }),
+          run: () => confirmOperation(action, { filter, total: known, asOf }),
         })),
       ]}
     />

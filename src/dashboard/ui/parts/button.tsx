@@ -1,8 +1,6 @@
 /** The dashboard's buttons. */
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useRef } from 'preact/hooks'
-import { focusMain } from '../focus.ts'
 import { Icon, type IconName } from './icon.tsx'
 
 export interface ButtonProps {
@@ -30,10 +28,7 @@ addEventListener('keydown', (event) => {
 
 /** A button for actions. A repeated click runs the action once. */
 export function Button({ label, run, onError, kind = 'plain', icon, isDisabled, about, type = 'button' }: ButtonProps) {
-  const button = useRef<HTMLButtonElement>(null)
   const isBusy = useSignal(false)
-  // An action often removes its own button.
-  useLayoutEffect(() => () => void (document.activeElement === button.current && focusMain()), [])
   const onClick = async ({ detail: clickCount }: MouseEvent): Promise<void> => {
     // The first click of a double click may have hit another button, which this one has replaced.
     if (isBusy.peek() || clickCount > 1) return
@@ -50,7 +45,6 @@ export function Button({ label, run, onError, kind = 'plain', icon, isDisabled, 
   }
   return (
     <button
-      ref={button}
       type={type}
       class={`button is-${kind}`}
       disabled={isDisabled}

@@ -1,12 +1,23 @@
 /** The dialog that edits a queue's limits. */
 import { signal } from '@preact/signals'
-import type { QueuePolicy } from '../../../backends/protocol/index.ts'
-import { type CountName, editedLimits, type Fields, LIMIT_LABELS, type RateName, toFields } from '../limit-fields.ts'
-import { mutate } from '../requests.ts'
+import type { QueueDetail } from '../../../admin/api.ts'
+import {
+  burstOf,
+  type CountName,
+  describeLimits,
+  editedLimits,
+  type Fields,
+  LIMIT_LABELS,
+  type RateName,
+  storedLimits,
+  toFields,
+  withFormLabels,
+} from '../limit-fields.ts'
+import { fetchOnce, mutate } from '../requests.ts'
 import { apiPath } from '../routes.ts'
 import { openDialog } from './dialog.tsx'
 import { Checkbox, Select } from './form.tsx'
-import { number } from './format.ts'
+import { askIfChanged } from './newer-change.tsx'
 import { showToast } from './toast.tsx'
 
 const fields = signal(toFields({}))
@@ -15,8 +26,12 @@ function edit(change: Partial<Fields>): void {
   fields.value = { ...fields.value, ...change }
 }
 
-export function editLimits(policy: QueuePolicy, supportsKeys: boolean): void {
-  const { queue } = policy
+/** Reads the limits again, because those on the page come from a cache. */
+export async function editLimits(queue: string): Promise<void> {
+  const {
+    queue: { policy },
+    supportsKeys,
+  } = await fetchOnce<QueueDetail>(`${apiPath('queues', queue)}?fresh`)
   const before = toFields(policy)
   fields.value = before
   openDialog({
@@ -37,8 +52,19 @@ export function editLimits(policy: QueuePolicy, supportsKeys: boolean): void {
     run: async () => {
       const limits = editedLimits(before, fields.value)
       if (Object.keys(limits).length === 0) return
-      await mutate(apiPath('queues', queue), { limits })
-      showToast(`Saved the limits for ${queue}.`)
+      await askIfChanged({
+        seen: storedLimits(policy, limits),
+        write: async (seen) => {
+          await mutate(apiPath('queues', queue), { limits, seen }).catch((error: Error) => {
+            error.message = withFormLabels(error.message)
+            throw error
+          })
+          showToast(`Saved the limits for ${queue}.`)
+        },
+        describe: (current) =>
+          `The limits of ${queue} have changed since you opened the form. ${describeLimits(current)}`,
+        label: 'Save anyway',
+      })
     },
   })
 }
@@ -83,7 +109,6 @@ function RateFields({ name, note = '' }: { name: RateName; note?: string }) {
       <legend>
         {LIMIT_LABELS[name]}
         {note}
-        {rate.burst !== null && `, with a burst of ${number(rate.burst)}`}
       </legend>
       <div class="inline-fields">
         <input
@@ -98,6 +123,18 @@ function RateFields({ name, note = '' }: { name: RateName; note?: string }) {
           options={rate.periods}
           onChange={(per) => edit({ [name]: { ...rate, per } })}
         />
+        {name !== 'enqueueRate' && (
+          <label class="burst">
+            <span class="muted">burst</span>
+            <input
+              {...COUNT_INPUT}
+              placeholder="= limit"
+              aria-label={`${LIMIT_LABELS[name]}, burst`}
+              value={burstOf(rate)}
+              onInput={(event) => edit({ [name]: { ...rate, typedBurst: event.currentTarget.value } })}
+            />
+          </label>
+        )}
       </div>
     </fieldset>
   )

@@ -4,7 +4,7 @@
  */
 import { storeNow, storeTime } from '../clock.ts'
 import { zone } from '../settings.ts'
-import { clockTime, dayTime, formatAge, fullTime } from './format.ts'
+import { clockTime, dayTime, dayTimeWithZone, formatAge, fullTime } from './format.ts'
 
 const JUST_NOW_MS = 2_000
 const DAY_MS = 86_400_000
@@ -16,7 +16,7 @@ const setTitleOnHover =
     currentTarget.title = `${prefix}${fullTime(at, zone.value)}`
   }
 
-/** `3 min ago`, `in 12 min`, or `21 Dec, 14:02`. */
+/** `3 min ago`, `in 12 min`, or `21 Dec, 14:02`. A future date names its zone, because a schedule has its own. */
 export function Time({ at }: { at: number }) {
   // `storeTime` lags by up to a second, which would put a new event in the future.
   const agoMs = Math.max(storeTime.value ?? 0, storeNow()) - at
@@ -24,7 +24,7 @@ export function Time({ at }: { at: number }) {
   const relative = agoMs >= 0 ? past : `in ${formatAge(-agoMs)}`
   return (
     <time dateTime={new Date(at).toISOString()} onPointerEnter={setTitleOnHover(at)}>
-      {Math.abs(agoMs) < DAY_MS ? relative : dayTime(at, zone.value)}
+      {Math.abs(agoMs) < DAY_MS ? relative : (agoMs < 0 ? dayTimeWithZone : dayTime)(at, zone.value)}
     </time>
   )
 }

@@ -9,6 +9,8 @@ import { Text } from './text.tsx'
 const AUTO_EXPAND_DEPTH = 2
 const AUTO_EXPAND_ENTRIES = 20
 const PAGE_SIZE = 100
+/** The tags of `jsonable` that hold a text. Other keys with a `$`, such as `$ref`, are the user's data. */
+const TAGS = ['$bigint', '$number', '$bytes', '$arraybuffer', '$dataview', '$url', '$holdfast$leftOut']
 
 /**
  * Returns the text of a leaf, or null for a branch. Non-JSON values are leaves that arrive with a single `$` key, such
@@ -20,7 +22,7 @@ function leafText(value: unknown): string | null {
   const [first, ...others] = Object.entries(value)
   if (first === undefined) return Array.isArray(value) ? '[]' : '{}'
   const [key, inner] = first
-  if (others.length > 0 || !key.startsWith('$') || typeof inner !== 'string') return null
+  if (others.length > 0 || !TAGS.includes(key) || typeof inner !== 'string') return null
   return `${inner} (${key.slice(1)})`
 }
 

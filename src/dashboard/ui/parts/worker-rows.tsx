@@ -3,11 +3,15 @@ import type { ListedWorker } from '../../../worker/worker-list.ts'
 import { formatAge, number } from './format.ts'
 import { None, Table } from './table.tsx'
 
-export function WorkerState({
-  worker: { isAlive, isStopping, isLoading, isPaused, lastBeatMs, problems },
-}: {
-  worker: ListedWorker
-}) {
+/** The age of a heartbeat above which a worker counts as unresponsive. */
+const LIVE_MS = 15_000
+
+/** True if the worker was alive when the list was read, but that was too long ago to tell whether it still is. */
+export const isUnconfirmed = ({ isAlive, lastBeatMs }: ListedWorker): boolean => isAlive && lastBeatMs > LIVE_MS
+
+export function WorkerState({ worker }: { worker: ListedWorker }) {
+  const { isAlive, isStopping, isLoading, isPaused, lastBeatMs, problems } = worker
+  if (isUnconfirmed(worker)) return <span class="queue-state is-warn">last seen {formatAge(lastBeatMs)} ago</span>
   if (!isAlive) return <span class="queue-state is-bad">no heartbeat for {formatAge(lastBeatMs)}</span>
   const state = isLoading ? 'loading' : isPaused ? 'paused' : isStopping ? 'stopping' : problems && 'degraded'
   return <span class={state ? 'queue-state is-warn' : 'queue-state is-good'}>{state || 'online'}</span>
