@@ -55,7 +55,8 @@ export function cancelManySuite({ harness }: SuiteContext): void {
         Promise.all([
           ctx.invoke('next', defineJob('unserved', { queue: 'other' }), null),
           ctx.step('busy', () => hasStopped),
-        ]),
+          // The cancellation rejects the call, which would end the handler at once.
+        ]).finally(() => hasStopped),
       )
       await hf.enqueue(level, 1)
       // With the harness's short grace, the worker could give up the caller before the test stops it.
