@@ -8,7 +8,7 @@ import { byQueue, failedCount } from '../../observe/findings/series-totals.ts'
 import { unrecoveredTries } from '../../observe/findings/step-retries.ts'
 import type { Finding } from '../api.ts'
 import type { ReadContext } from '../context.ts'
-import { HIDDEN } from '../jobs/job-view.ts'
+import { HIDDEN, redactRecord } from '../jobs/job-view.ts'
 import { redactorFor } from '../queues/key-redaction.ts'
 import type { Snapshot } from '../queues/queue-rows.ts'
 import { sharedPage } from '../shared-pages.ts'
@@ -34,7 +34,9 @@ export async function withFailingKeys(
     const masks = [...groupBy(own, ({ queue }) => queue)].map(([queue, inQueue]) =>
       redactorFor({ queue, storedTypes: inQueue.map(({ type }) => type) }, ctx.redact, snapshot)(key),
     )
-    const shown = new Set(masks).size === 1 ? masks[0] : HIDDEN
+    // A hook inherits its key from the failed job, whose type may be redacted, and whose queue may be hidden.
+    const isHidden = own.some((job) => job.hookOf && redactRecord(job, ctx.redact).concurrencyKey === HIDDEN)
+    const shown = !isHidden && new Set(masks).size === 1 ? masks[0] : HIDDEN
     const share = `${formatNumber(own.length)} of the ${formatNumber(jobs.length)} newest failed jobs`
     return { ...finding, text: `${finding.text}; concurrency key ${shown} has ${share}` }
   }

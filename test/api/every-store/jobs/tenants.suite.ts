@@ -152,6 +152,25 @@ export function tenantSuite({ harness }: SuiteContext): void {
       expect(await overview({ authorize: () => ({ queues: ['other'] }) })).not.toContain('acme')
     })
 
+    it('does not name a key that a failing hook has inherited from a hidden job', async () => {
+      const hf = await harness().connect()
+      const notify = defineJob('notify', { queue: 'hooks', retry: retry.none() })
+      const { id } = await hf.enqueue(defineJob('order', { onCancelled: notify }), null, { concurrencyKey: 'acme' })
+      await hf.cancel(id)
+      await hf.runUntilEmpty({ handlers: [handle(notify, () => Promise.reject(new Error('no')))] })
+      const namedKey = (options: object): Promise<string> => {
+        const dashboard = hf.dashboard({ authorize: () => 'read', ...options })
+        return eventually(async () => {
+          const text = await (await dashboard(new Request('http://localhost/api/overview'))).text()
+          return /concurrency key (\S+) has/.exec(text)?.[1] ?? false
+        }, 'the overview has the finding')
+      }
+      const redact = (value: unknown, { type }: { type: string }) => (type === 'order' ? 'masked' : value)
+      expect(await namedKey({})).toBe('acme')
+      expect(await namedKey({ redact })).not.toBe('acme')
+      expect(await namedKey({ authorize: () => ({ queues: ['hooks'] }) })).not.toBe('acme')
+    })
+
     it.each(['inline', 'thread', 'process'] as const)('ctx.enqueueMany enqueues once in a step (%s)', async (where) => {
       const hf = await harness().connect()
       const parent = defineJob<number, { refusals: unknown; results: { id: string }[]; none: unknown }>('parent', {
