@@ -48,3 +48,8 @@ export const resultOf = async <In, Out>(definition: JobContract<In, In, Out>): P
 
 // @ts-expect-error a type name has no types
 await hf.job('report', 'id')
+
+// A wrapper can take its options from the parameters of `defineJob`.
+const defineMail = (type: string, options?: Parameters<typeof defineJob>[1]) => defineJob(type, { ...options })
+defineMail('welcome', { timeout: '1m' })
+export const withoutOptions: Parameters<typeof defineJob> = ['welcome']
