@@ -2,8 +2,10 @@
  * Implements `ctx.enqueueMany` with one `ctx.enqueue` per entry, so that both follow the same rules in steps,
  * transactions and threads. Concurrent enqueues share their store calls. Handler threads load this file.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { type ErrorCode, invalidArgument, isHoldfastError, withEntryIndex } from '../../core/errors.ts'
 import { refuseUnknown, show } from '../../core/options/config.ts'
+import { isPlainObject } from '../../core/values/type-checks.ts'
 import { checkInput, requireJobDefinition } from '../../definitions/input-validation.ts'
 import type { EnqueueOptions, JobContract } from '../../definitions/job-definition.ts'
 import type { EnqueueRequest } from '../../definitions/job-requests.ts'
@@ -34,7 +36,12 @@ export interface EnqueueTransport {
   enqueue(job: JobContract | string, input: unknown, options?: EnqueueOptions): Promise<Enqueued>
 }
 
-type Entry = Pick<EnqueueRequest, 'input' | 'options'> & { readonly job: JobContract | string; readonly index: number }
+interface Entry extends Pick<EnqueueRequest, 'input' | 'options'> {
+  readonly job: JobContract | string
+  readonly index: number
+  /** The input at the time of the call. */
+  readonly copy: unknown
+}
 
 const atIndex = (index: number, error: unknown): unknown =>
   isHoldfastError(error) && ENTRY_ERRORS.includes(error.code) ? withEntryIndex('requests', index, error) : error
@@ -43,11 +50,18 @@ const atIndex = (index: number, error: unknown): unknown =>
 export function enqueueEach(requests: unknown, transport: EnqueueTransport): Promise<Enqueued[]> {
   const entries = parseEntries(requests, transport)
   const size = transport.joinedCalls?.caller.isSynchronous ? entries.length : CONCURRENCY
-  const sendFrom = (start: number): Promise<Enqueued[]> => send(entries.slice(start, start + size), transport)
-  return sendFrom(0).then(async (results) => {
-    while (results.length < entries.length) results.push(...(await sendFrom(results.length)))
+  return send(entries.slice(0, size), transport).then(async (results) => {
+    while (results.length < entries.length) {
+      const next = entries.slice(results.length, results.length + size).map((entry) => asCalled(entry, transport))
+      results.push(...(await send(next, transport)))
+    }
     return results
   })
+}
+
+/** The handler may have changed the input since its call. If not, key functions get the original, with its methods. */
+function asCalled(entry: Entry, transport: EnqueueTransport): Entry {
+  return isDeepStrictEqual(transport.copyInput(entry.input), entry.copy) ? entry : { ...entry, input: entry.copy }
 }
 
 function parseEntries(requests: unknown, transport: EnqueueTransport): readonly Entry[] {
@@ -67,7 +81,7 @@ function parseEntries(requests: unknown, transport: EnqueueTransport): readonly 
       const copy = transport.copyInput(input)
       const isChecked = typeof job !== 'string' && job.input !== null && !asynchronous.has(job)
       if (isChecked && checkInput(job, copy)?.catch(IGNORE) !== undefined) asynchronous.add(job)
-      return { job, input, options, index }
+      return { job, input, options: options && isPlainObject(options) ? { ...options } : options, index, copy }
     } catch (error) {
       throw atIndex(index, error)
     }
