@@ -18,8 +18,8 @@ it("one tenant's trouble stays that tenant's", async () => {
     if (tenant === THROTTLED) throw new RateLimited('10m')
     runs.set(tenant, (runs.get(tenant) ?? 0) + 1)
   })
-  // The first call loads modules, which takes real time.
-  await hf.findings()
+  // The first calls load modules, which takes real time.
+  await Promise.all([hf.findings(), hf.count()])
   await done(hf.setPolicy('default', { fair: true, ratePerKey: { limit: 20, per: '1m' } }))
   await done(hf.worker({ handlers: [handler], concurrency: 50, poll: '30s' }))
   // The serial id of another tenant's invoice equals the id of the tenant that leaves.
