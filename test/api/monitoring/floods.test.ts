@@ -151,10 +151,10 @@ it('blames no running type for a backlog that grows because another type has los
 
 it('gives the run time of short jobs in a growing backlog in milliseconds', async () => {
   const { hf, add, done, sleep, pass } = await stage()
-  await done(hf.setPolicy('default', { rate: { limit: 1, per: '10s' } }))
+  await done(hf.setPolicy('default', { ratePerKey: { limit: 1, per: '10s' } }))
   await done(hf.worker({ handlers: [handle(bulk, () => sleep(20))] }))
   for (let round = 0; round < 30; round += 1) {
-    await add(bulk, 10)
+    await add(bulk, 10, () => ({ concurrencyKey: 'a' }))
     await pass(10_000)
   }
   const growing = (await hf.findings()).find(({ kind }) => kind === 'growing')
