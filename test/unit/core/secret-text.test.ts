@@ -27,6 +27,9 @@ it.each([
   ['curl -H "x-api-key: abc" -H "PRIVATE-TOKEN: def"', 'curl -H "x-api-key: ***" -H "PRIVATE-TOKEN: ***"'],
   ['Authorization: Token abc', 'Authorization: Token ***'],
   ['authorization: lin_api_0123456789abcdef', 'authorization: ***'],
+  ['curl -H authorization: lin_api_0123456789abcdef', 'curl -H authorization: ***'],
+  ['curl --header authorization: lin_api_0123456789abcdef', 'curl --header authorization: ***'],
+  [String.raw`GET /\r\nauthorization: lin_api_0123456789abcdef`, String.raw`GET /\r\nauthorization: ***`],
   [
     String.raw`"GET /\r\nX-Auth-Token: abc\r\nCookie: a=b; c=d\r\n"`,
     String.raw`"GET /\r\nX-Auth-Token: ***\r\nCookie: ***\r\n"`,
@@ -54,6 +57,8 @@ it.each([
   'Basic authentication failed for a@example.org',
   'duplicate key=7; sort;key=name',
   'authorization: denied, invalid cookie: too large',
+  'Card authorization: auth_1N3x9aB7cD8eF0gH declined',
+  'preauthorization: ch_3MmlLrLkdIwHu7ix0snN0B15, payment authorization: amount=500',
   'UPDATE users SET password = $1',
   '{"x-api-key":null,"x-ratelimit-remaining-tokens":"7","max-token":"7"}',
 ])('leaves %s unchanged', (text) => {
