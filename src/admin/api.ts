@@ -280,6 +280,8 @@ export interface ScheduleActionResult extends ApiResponse {
   readonly id: string | null
   /** True if `run` enqueued no job, because the job `id` already has its key. Absent otherwise. */
   readonly deduplicated?: true
+  /** True if the schedule was already paused before `pause`, or active before `resume`. Absent otherwise. */
+  readonly isUnchanged?: true
 }
 
 /** `GET topics`; `POST topics/:topic/fail-head` with `{ partition, id, reason, requestId }`. */

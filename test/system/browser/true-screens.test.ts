@@ -157,6 +157,16 @@ test('Run now says that a unique schedule enqueued nothing, and a distant run na
   await see('No extra run of sync was enqueued')
 })
 
+test('the Pause of a schedule offers no Undo of the pause of a colleague', async () => {
+  const { hf, page, button, open, see } = await scene()
+  await hf.schedule('sync', send, null, { every: '30d' })
+  await page.route('**/api/schedules/sync/pause', (route) => hf.pauseSchedule('sync').then(() => route.continue()))
+  await open('/schedules')
+  await button('Pause').click()
+  await see('sync was already paused.')
+  expect(await button('Undo').count()).toBe(0)
+})
+
 test('a worker is not shown as online on the basis of an old list', async () => {
   const { store, page, open, see } = await scene()
   await protocol.announce(store, [protocol.heartbeatOf('worker-a')])
