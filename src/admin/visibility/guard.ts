@@ -15,6 +15,11 @@ const USER_DATA = new Set([
   ...['input', 'output', 'value', 'preview', 'progress', 'metadata', 'meta', 'label', 'lines', 'filter', 'cursor'],
   ...['key', 'keys', 'fullKeys', 'idempotencyKey', 'concurrencyKey', 'sequence', 'limitKey'],
 ])
+/** The application chooses the names of steps and signals, which can look like a job's id, as in `upload/<ULID>`. */
+const NAMES = new Set([
+  ...['name', 'names', 'step', 'signal', 'signals', 'openCalls', 'invoking', 'lastSteps'],
+  ...['passedFailures', 'afterFailure', 'withdrawn'],
+])
 /** A URL in another field is a name, which must stay whole for links and actions. */
 const PROSE = new Set(['text', 'message', 'summary', 'suggestedAction', 'failure', 'error', 'errors'])
 /** These fields are null if they have no value. All others are absent. */
@@ -46,9 +51,9 @@ function showRefusal(error: HoldfastError, access: Access): HoldfastError {
   return new HoldfastError(code, access.inputs ? text : withOriginsOnly(text), { details: shownDetails, cause: error })
 }
 
-function showFields(value: object, access: Access): object {
+export function showFields(value: object, access: Access): object {
   const entries = Object.entries(value).flatMap(([field, item]) => {
-    if (USER_DATA.has(field)) return [[field, item]]
+    if (USER_DATA.has(field) || isOwnName(value, field, item)) return [[field, item]]
     if (isAboutHidden(item, access)) return NULLABLE.has(field) ? [[field, null]] : []
     if (field === 'message' && isBulkError(value) && containsHiddenId(access, String(item)))
       return [[field, HIDDEN_REFUSAL]]
@@ -56,6 +61,12 @@ function showFields(value: object, access: Access): object {
   })
   return Object.fromEntries(entries)
 }
+
+const isOwnName = (owner: object, field: string, item: unknown): boolean =>
+  (field === 'id' && isSchedule(owner)) || (NAMES.has(field) && [item].flat().every((it) => typeof it === 'string'))
+
+/** The application also chooses the id of a schedule. */
+const isSchedule = (value: object): boolean => 'catchUp' in value && 'queue' in value
 
 /** The refusal for one job of an operation. */
 const isBulkError = (value: object): boolean => 'id' in value && 'code' in value
@@ -76,7 +87,7 @@ function isAboutHidden(value: unknown, access: Access): boolean {
   if (typeof value !== 'object' || value === null) return isHiddenId(access, value)
   const { id, jobId, queue, topic, stream } = value as Readonly<Record<string, unknown>>
   return (
-    [id, jobId].some((each) => isHiddenId(access, each)) ||
+    (!isSchedule(value) && [id, jobId].some((each) => isHiddenId(access, each))) ||
     [queue, topic, stream].some((name) => typeof name === 'string' && !canView(access, name))
   )
 }

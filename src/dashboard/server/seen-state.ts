@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { RouteContext } from '../../admin/context.ts'
+import { showFields } from '../../admin/visibility/guard.ts'
 import { HoldfastError } from '../../core/errors.ts'
 import { refuseUnknown } from '../../core/options/config.ts'
 
@@ -12,7 +13,7 @@ const PAUSE_FIELDS = ['pause', 'pausedUntil']
 
 /** Throws INVALID_STATE, with the stored values as `details.current`, if one of them differs from `seen`. */
 export async function requireSeen<State extends object>(
-  { body }: RouteContext,
+  { body, access }: RouteContext,
   fields: readonly (keyof State & string)[],
   read: () => Promise<State | undefined>,
 ): Promise<void> {
@@ -20,9 +21,11 @@ export async function requireSeen<State extends object>(
   refuseUnknown(body.seen, new Set(fields), 'seen')
   const [seen, state] = [body.seen as Readonly<Record<string, unknown>>, await read()]
   const current = fields.filter((name) => name in seen).map((name) => [name, state?.[name] ?? null] as const)
+  // The user can send back only what the guard has shown, which may lack a reason that names a hidden job.
+  const shown = new Map(Object.entries(showFields(Object.fromEntries(current), access)))
   const changed = current
     .filter(([name, value]) => !(value === null && PAUSE_FIELDS.includes(name)))
-    .filter(([name, value]) => !isDeepStrictEqual(JSON.parse(JSON.stringify(value)), seen[name]))
+    .filter(([name]) => !isDeepStrictEqual(JSON.parse(JSON.stringify(shown.get(name) ?? null)), seen[name]))
   if (changed.length === 0) return
   const names = changed.map(([name]) => name).join(', ')
   const message = `nothing was changed, because the stored ${names} differs from seen. Check details.current, and send it as seen to replace it`

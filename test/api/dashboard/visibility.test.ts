@@ -79,3 +79,41 @@ test('masks the URL of an error in hf.steps(), but not for the code that catches
   expect(await job.result()).toBe(url)
   expect((await hf.steps(job.id))[0]?.failure?.properties).toBe('{"url":"https://api.example/v1?key=***"}')
 })
+
+test('shows the schedules, steps and signals whose names look like the id of a hidden job', async () => {
+  const { hf, api } = await open()
+  const name = `upload/${ULID}`
+  await hf.schedule(name, post, '', { every: '1d' })
+  const { id } = await hf.enqueue(post, '')
+  await hf.runUntilEmpty({ handlers: [handle(post, (_, ctx) => ctx.waitFor(name, { timeout: '1d' }))] })
+  expect((await api(RESTRICTED, 'schedules')).schedules).toMatchObject([{ id: name }])
+  expect((await api(RESTRICTED, `jobs/${id}/steps`)).steps).toMatchObject([{ name }])
+  const { job, explanation } = await api(RESTRICTED, `jobs/${id}`)
+  expect(job.waitingFor).toMatchObject([{ names: [name] }])
+  expect(explanation.steps.waits).toMatchObject([{ name, signal: name }])
+})
+
+test('lets a restricted user replace a pause whose reason names a hidden job', async () => {
+  const { hf, api } = await open()
+  await hf.pause('orders', { reason: `wait for job hr/${ULID}` })
+  const { error } = await api(RESTRICTED, 'queues/orders', { paused: false, seen: { pause: null } })
+  expect(error.details.current.pause.reason).toBe('(hidden)')
+  await api(RESTRICTED, 'queues/orders', { paused: false, seen: error.details.current })
+  expect((await hf.policy('orders')).paused).toBe(false)
+})
+
+test('does not list the key that a hook has inherited from a hidden or redacted job', async () => {
+  const { hf, api } = await open()
+  const onDead = defineJob<unknown>('refund', { queue: 'orders' })
+  const payroll = defineJob<null>('payroll', { queue: 'hr', retry: retry.none(), onDead })
+  await hf.enqueue(payroll, null, { concurrencyKey: 'bob' })
+  await hf.enqueue(post, '', { concurrencyKey: 'acme' })
+  await hf.runUntilEmpty({ handlers: [handle(payroll, () => Promise.reject(new Error('down')))] })
+  const keysOf = async (user: DashboardOptions) =>
+    (await api(user, 'queues/orders/keys')).keys.map(({ key }: { key: string }) => key)
+  const admin: DashboardOptions = { authorize: () => 'act' }
+  expect(await keysOf(admin)).toEqual(['acme', 'bob'])
+  expect(await keysOf(RESTRICTED)).toEqual(['acme', '(hidden)'])
+  const redacting: DashboardOptions = { ...admin, redact: (value, { type }) => (type === 'payroll' ? null : value) }
+  expect(await keysOf(redacting)).toEqual(['acme', '(hidden)'])
+})
