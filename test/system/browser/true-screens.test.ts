@@ -167,6 +167,17 @@ test('the Pause of a schedule offers no Undo of the pause of a colleague', async
   expect(await button('Undo').count()).toBe(0)
 })
 
+test('the time to drain under a spent rate limit leaves room for the name of the queue', async () => {
+  const { hf, store, page, open, see } = await scene()
+  await hf.setPolicy('mail', { rate: { limit: 1, per: '1d' } })
+  await hf.enqueueMany(Array(3).fill({ job: send, input: null }))
+  await protocol.claimOne(store, { queues: ['mail'] })
+  await protocol.announce(store, [protocol.heartbeatOf('a', { queues: ['mail'], types: ['send'] })])
+  await open('/queues')
+  await see('rate limit, next start in')
+  expect((await page.getByRole('cell', { name: 'next start in' }).boundingBox())?.width).toBeLessThan(200)
+})
+
 test('a worker is not shown as online on the basis of an old list', async () => {
   const { store, page, open, see } = await scene()
   await protocol.announce(store, [protocol.heartbeatOf('worker-a')])
