@@ -51,12 +51,15 @@ export function cancelManySuite({ harness }: SuiteContext): void {
       const hasStopped = new Promise<void>((resolve) => {
         stop = resolve
       })
+      // The cancellation rejects the call, which must not end the handler yet.
       const busy = handle(level, (_, ctx) =>
         Promise.all([
           ctx.invoke('next', defineJob('unserved', { queue: 'other' }), null),
           ctx.step('busy', () => hasStopped),
-          // The cancellation rejects the call, which would end the handler at once.
-        ]).finally(() => hasStopped),
+        ]).catch(async (error) => {
+          await hasStopped
+          throw error
+        }),
       )
       await hf.enqueue(level, 1)
       // With the harness's short grace, the worker could give up the caller before the test stops it.
