@@ -36,6 +36,7 @@ export const FEATURES = {
   progress: (ctx, input) => ctx.progress(input.text.length),
   emit: (ctx, input) => ctx.emit(input.text.length),
   enqueue: (ctx) => ctx.enqueue('child', null),
+  enqueueMany: (ctx) => ctx.enqueueMany([{ job: 'child', input: null }]),
   publish: (ctx) => ctx.publish('events', 'ran', null),
   parents: (ctx) => ctx.parents(),
   tempDir: (ctx) => ctx.tempDir(),
