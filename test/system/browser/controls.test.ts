@@ -186,6 +186,8 @@ test('schedules show their whole frequency beside a long id, and an ended one is
   await hf.schedule('tenant:'.repeat(18), send, null, {
     cron: '0 3 * * 1,3,5',
     timeZone: 'America/Argentina/Buenos_Aires',
+    // A distant run is the widest, because it has a date and a zone.
+    startAt: Date.now() + 3 * 86_400_000,
   })
   await ago(7_200_000, () =>
     hf.schedule('campaign', send, null, { cron: '*/45 * * * *', endAt: Date.now() - 3_600_000 }),
