@@ -349,6 +349,8 @@ describe('operator scripts', () => {
     await queue.redis.zadd(queue.key('beats'), at - 70_000, 'a')
     expect((await ask(60_000)).filter((each) => each === 'a')).toEqual([])
     expect((await ask(80_000)).slice(-3)).toEqual(['a', `${at - 70_000}`, '{"n":2}'])
+    // Only the first heartbeat of a second removes workers.
+    await queue.redis.zadd(queue.key('beats'), at - 1_000, 'b')
     await queue.run('worker_heartbeat', [...withoutMember, 'c', '{}'])
     expect((await queue.redis.hkeys(queue.key('workers'))).sort()).toEqual(['b', 'c'])
     await queue.redis.zadd(queue.key('beats'), at + 3_600_000, 'b')
