@@ -552,9 +552,9 @@ export const MUTANTS = [
   },
   {
     guard: 'redis-plain-claim-respects-limits',
-    change: 'false',
+    change: 'drop',
     file: 'test/unit/lua/job-complete.test.ts',
-    test: 'declines a claim that reaches a limit',
+    test: 'stops a claim at a limit of the queue',
   },
   {
     guard: 'redis-claim-removes-job-from-queue',

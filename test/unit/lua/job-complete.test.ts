@@ -1,6 +1,7 @@
-/** `job_complete` must either decline without a write, or leave the same keys and reply as `job_ack_and_claim`. */
+/** `job_complete` must either decline without a write, or leave the same keys and reply as the general scripts. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { ScriptName } from '#dist/src/lua/catalog.js'
+import { ClaimFlag } from '#dist/src/lua/key-map/codes.js'
 import { ServerClock } from '../../support/clock/server-clock.ts'
 import { seeds } from '../../support/seeds.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
@@ -43,11 +44,20 @@ async function snapshot(): Promise<() => Promise<unknown>> {
   return () => restore.exec()
 }
 
+/** The arguments of an update with progress and one log line. */
+const updateOf = ([id, token]: Completion, progress = 'j50'): Argument[] => {
+  return [id, token, progress, 2, 1, `${token.split(':')[0]} 1 sent`]
+}
+
 /** Runs both scripts on the same data. Returns false if `job_complete` declined. */
-async function compare(limit: number, completions: readonly Completion[]): Promise<boolean> {
+async function compare(
+  limit: number,
+  completions: readonly Completion[],
+  updates: readonly Argument[][] = [],
+): Promise<boolean> {
   const [before, restore] = await Promise.all([queue.digest(), snapshot()])
   const claim = [limit, 'w', 'n', 30_000, 7]
-  const reply = await run('job_complete', [...claim, 5_000, ...completions.flat()])
+  const reply = await run('job_complete', [...claim, 5_000, updates.length, ...updates.flat(), ...completions.flat()])
   const after = await queue.digest()
   if (reply === null) {
     expect(after).toBe(before)
@@ -55,7 +65,16 @@ async function compare(limit: number, completions: readonly Completion[]): Promi
   }
   await restore()
   const group = [5_000, '', completions.length, ...completions.flat()]
-  expect(reply).toEqual(await run('job_ack_and_claim', [...claim, 0, 0, 1, 0, ...group]))
+  if (completions.length > 0) {
+    const args = [...claim, updates.length, 0, 1, 0, ...updates.flat(), ...group]
+    expect(reply).toEqual(await run('job_ack_and_claim', args))
+  } else {
+    // `job_claim` does not read the wake list.
+    const [codes, now, flags, ...rest] = reply as unknown[]
+    expect([codes, now, String(flags).replace(ClaimFlag.HAS_WAKE_TOKEN, ''), ...rest]).toEqual(
+      await run('job_claim', claim),
+    )
+  }
   expect(after).toBe(await queue.digest())
   return true
 }
@@ -84,6 +103,14 @@ const ACCEPTED: Changes = {
   'a wake-up token': () => queue.redis.rpush(queue.key('wake'), 1),
   'a rate limit': () => setPolicy({ rate: '3 1000 3' }),
   'a concurrency limit': () => setPolicy({ inFlight: '7' }),
+  'a rate limit that one job reaches': () => setPolicy({ rate: '1 1000 1' }),
+  'workers that wait for their turns': async () => {
+    await setPolicy({ rate: '5 1000 2' })
+    for (const worker of ['a', 'b', 'c', 'd', 'e'])
+      await queue.run('job_claim', [1, worker, `n${clock.now()}`, 60_000, 0])
+    clock.advance(400)
+  },
+  'a concurrency limit that is exceeded': () => setPolicy({ inFlight: '3' }),
   'dropped orphans': () => setMeta('orphans', 2),
 }
 const DECLINED: Changes = {
@@ -128,12 +155,31 @@ test('declines an ack whose token does not hold the lease', async () => {
   expect([await completeFirst(), await completeFirst()]).toEqual([true, false])
 })
 
-test('declines a claim that reaches a limit', async () => {
-  for (const policy of [{ inFlight: '5' }, { inFlight: '6' }, { rate: '1 1000 1' }]) {
+test('stops a claim at a limit of the queue', async () => {
+  const cases = [
+    [{ inFlight: '5' }, 5],
+    [{ inFlight: '6' }, 6],
+    [{ rate: '1 1000 1' }, 6],
+  ] as const
+  for (const [policy, running] of cases) {
     await fill(3)
     await setPolicy(policy)
-    expect(await completeFirst()).toBe(false)
+    expect(await compare(3, [['j0', await queue.token('j0'), 3, 'j1']])).toBe(true)
+    expect(await queue.redis.zcard(queue.key('leases'))).toBe(running)
   }
+})
+
+test('handles a claim without completions, and a completion with progress and a log line', async () => {
+  await fill(3)
+  const completion: Completion = ['j0', await queue.token('j0'), 3, 'j1']
+  expect([await compare(1, []), await compare(1, [completion], [updateOf(completion)])]).toEqual([true, true])
+  expect(await queue.redis.hget(queue.key('logs'), 'j0')).toContain('sent')
+})
+
+test('declines an update with live output', async () => {
+  await fill(3)
+  const token = await queue.token('j0')
+  expect(await compare(1, [['j0', token, 3, 'j1']], [['j0', token, '', 2, '0++1', '1 j[1]']])).toBe(false)
 })
 
 test('needs no permission for HSTRLEN', async ({ onTestFinished }) => {
@@ -150,8 +196,12 @@ test.each(seeds(200))('agrees with the general script on random queues, seed %i'
     await random.pick(Object.values(random.chance(0.85) ? ACCEPTED : DECLINED))()
     clock.advance(random.integer(0, 300_000) / 1_000)
     const completions: Completion[] = []
-    for (const id of await queue.redis.zrange(queue.key('leases'), 0, random.pick([0, 0, 1, 3])))
+    const running = await queue.redis.zrange(queue.key('leases'), 0, -1)
+    for (const id of running.slice(0, random.pick([0, 1, 1, 2, 4])))
       completions.push([id, await queue.token(id), random.integer(0, 99), random.pick(['', 'u', 'j{"é":1}'])])
-    if (!(await compare(random.pick([-1, 0, 1, 1, 2, 4, 5, 200]), completions))) await queue.claim(2)
+    const updates = completions.filter(() => random.chance(0.4)).map((each) => updateOf(each, random.pick(['', 'j7'])))
+    // A call without completions always claims.
+    const limit = random.pick([completions.length > 0 ? -1 : 1, 0, 1, 1, 2, 4, 5, 200])
+    if (!(await compare(limit, completions, updates))) await queue.claim(2)
   }
 })

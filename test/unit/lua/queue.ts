@@ -356,7 +356,7 @@ export function callOf(name: ScriptName, tokens: ReadonlyMap<string, string>): r
     job_add: ['n9', 't\n\nu'],
     job_cancel: [1, '', '{}', ...everyId],
     job_claim: [5, WORKER, 'n3', 60_000, 0],
-    job_complete: [1, WORKER, 'n3', 60_000, 0, 3_600_000, 'a', '1:w:n.0', 3, 'j2'],
+    job_complete: [1, WORKER, 'n3', 60_000, 0, 3_600_000, 0, 'a', '1:w:n.0', 3, 'j2'],
     job_edit: ['f1', 'j2', 3, '', 1000, '{"a":1}', ''],
     job_enqueue: [
       'n1',

@@ -39,6 +39,7 @@ const TYPES: Readonly<Record<string, Column['type']>> = {
 const META_FIELDS = [
   'sequence',
   'start_log',
+  'turns',
   'removed',
   'paused',
   'orphans',
