@@ -3,12 +3,15 @@
  */
 import { defineJob, handle } from 'holdfast'
 import { afterEach, expect, it } from 'vitest'
+import { WorkStealing } from '#dist/src/actors/features/topics/work-stealing.js'
 import { openServers } from '#dist/src/backends/redis/connection/connect.js'
 import { parseRedisUrl } from '#dist/src/backends/redis/connection/url.js'
 import { QueueKeys } from '#dist/src/backends/redis/key.js'
 import { listOf, textOf } from '#dist/src/backends/redis/reply.js'
 import { RedisSession } from '#dist/src/backends/redis/session.js'
-import { systemTimers } from '#dist/src/core/clock.js'
+import { clientInternals } from '#dist/src/client/client-internals.js'
+import { systemClock, systemTimers } from '#dist/src/core/clock.js'
+import { claimOf, claimResultOf } from '../../../support/protocol.ts'
 import { miscounts, RedisStage } from '../../../support/redis/stage.ts'
 import { storeOptions } from '../../../support/store-options.ts'
 
@@ -58,4 +61,21 @@ it('restores the missing head of a partition during maintenance', async () => {
   await hf.maintain()
   await hf.runUntilEmpty({ handlers: [handler] })
   expect(ran).toEqual([2, 3])
+})
+
+it("follows a claim with one for the other workers' partitions only if a partition has a job", async () => {
+  const hf = await stage.client((await stage.server()).url, { topics })
+  const { backend } = clientInternals(hf).engine.backend
+  const partitions = { all: { orders: [0, 1, 2, 3] }, own: { orders: [] }, shared: ['orders'], uniform: [] }
+  async function plansToSteal(): Promise<boolean> {
+    const stealing = new WorkStealing(systemClock, 1, partitions)
+    const draft = { fields: {} }
+    stealing.shapeClaim(draft)
+    const claim = claimOf({ queues: ['orders'], ...draft.fields })
+    stealing.onClaimResult(claim, await claimResultOf(backend, claim))
+    return stealing.dueInMs !== null
+  }
+  expect(await plansToSteal()).toBe(false)
+  await hf.enqueue(order, 1)
+  expect(await plansToSteal()).toBe(true)
 })
