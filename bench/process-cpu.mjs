@@ -46,21 +46,28 @@ export function cpuMicroseconds(parent) {
 /** The CPU time of this process and, on Linux, of the running processes of its SQLite stores. */
 export function clientCpuMicroseconds() {
   const { user, system } = process.cpuUsage()
-  const threads = existsSync('/proc/self/task') ? readdirSync('/proc/self/task') : []
-  const children = threads.flatMap((thread) => read(`/proc/self/task/${thread}/children`)?.match(/\d+/g) ?? [])
-  const stores = children.filter((pid) => read(`/proc/${pid}/cmdline`)?.includes('sqlite-process'))
+  const stores = childrenOf('self').filter((pid) => read(`/proc/${pid}/cmdline`)?.includes('sqlite-process'))
   return stores.reduce((sum, pid) => sum + ofAllThreads(pid), user + system)
 }
 
+const threadsOf = (pid) => (existsSync(`/proc/${pid}/task`) ? readdirSync(`/proc/${pid}/task`) : [])
+
+const childrenOf = (pid) =>
+  threadsOf(pid).flatMap((thread) => read(`/proc/${pid}/task/${thread}/children`)?.match(/\d+/g) ?? [])
+
+const descendantsOf = (pid) => childrenOf(pid).flatMap((child) => [child, ...descendantsOf(child)])
+
 const ofAllThreads = (pid) =>
-  readdirSync(`/proc/${pid}/task`).reduce((sum, thread) => {
+  threadsOf(pid).reduce((sum, thread) => {
     const task = `${pid}/task/${thread}`
     const figures = stat(task)
     return figures === null ? sum : sum + own(task, figures)
   }, 0)
 
-/** The CPU time of the children of this process that have exited. */
-export function endedChildrenMicroseconds() {
-  const [, , , , , , , , , , , , user, system] = stat('self')
-  return (user + system) * TICK_MICROSECONDS
+/** The CPU time of this process, of its running descendants, and of its children that have exited. */
+export function treeCpuMicroseconds() {
+  const { user, system } = process.cpuUsage()
+  const [, , , , , , , , , , , , endedUser, endedSystem] = stat('self')
+  const ended = (endedUser + endedSystem) * TICK_MICROSECONDS
+  return descendantsOf('self').reduce((sum, pid) => sum + ofAllThreads(pid), user + system + ended)
 }

@@ -5,7 +5,6 @@ import { ratioOf } from '../summary.mjs'
 import { PLAN } from './plan.mjs'
 
 export const RESULT = 'bench/result.json'
-const BEGIN = '<!-- written by npm run bench -- --all -->'
 const END = '<!-- end of what it writes -->'
 
 const NAMES = {
@@ -20,10 +19,9 @@ const NAMES = {
   piscina: 'piscina',
 }
 const libraryOf = ({ name }) => NAMES[name.replace(/-defaults$/, '')]
-const NO_QUEUE = 'piscina without a queue'
 
 function peerName(peer) {
-  if (peer.name === 'piscina') return NO_QUEUE
+  if (peer.name === 'piscina') return 'piscina without a queue'
   return `${peer.name.endsWith('-defaults') ? '' : 'tuned '}${libraryOf(peer)}`
 }
 
@@ -50,14 +48,20 @@ function compare(ours, theirs, unit) {
   return { ratio, outcome: Math.max(ratio, 1 / ratio) < WIN_FACTOR ? 0 : Math.sign(ratio - 1) }
 }
 
-function linesOf({ id, store, scenario, label, second, source, report }) {
-  const { ours, peer, mode } = report
+function linesOf({ id, store, scenario, label, second, baseline, source, report }) {
+  const { ours, mode } = report
+  const peer = baseline ? { median: ours.extra[baseline.key] } : report.peer
+  const isRival = report.peer !== undefined && report.peer.name !== 'piscina'
   const lineOf = (unit, read) => {
     // The throughput of a Redis backlog is timed until the last handler, so it would leave out the archive.
     const rate = ({ extra }) => (mode === 'backlog' && store !== 'redis' ? `, ${figure(extra.throughput)} jobs/s` : '')
     const cell = (side) => `${figure(read(side))} ${unit}${rate(side)}`
-    const comparison = peer && { peer: peerName(peer), theirs: cell(peer), ...compare(read(ours), read(peer), unit) }
-    return { id, label, store: NAMES[store], scenario, source, ours: cell(ours), ...comparison }
+    const comparison = peer && {
+      peer: baseline?.name ?? peerName(peer),
+      theirs: cell(peer),
+      ...compare(read(ours), read(peer), unit),
+    }
+    return { id, label, store: NAMES[store], scenario, source, isRival, ours: cell(ours), ...comparison }
   }
   const main = lineOf(report.unit, ({ median }) => median)
   if (second === undefined) return [main]
@@ -117,7 +121,7 @@ const SUBJECTS = [
   [/no-prefetch/, 'throughput without prefetching'],
   [/network|cluster/, 'throughput across a network'],
   [/delayed/, 'the cost of delayed jobs'],
-  [/unbatched|serverCpu/, "a fleet's server CPU time"],
+  [/unbatched|logging|serverCpu/, "a fleet's server CPU time"],
   [/fleet/, "a fleet's store calls"],
   [/steps/, 'workflow steps'],
   [/./, 'empty jobs'],
@@ -140,7 +144,7 @@ function rivalsWith(outcome, lines) {
 
 /** Three sentences that cover every win and every loss against another queue. */
 function summary(lines) {
-  const on = (store) => lines.filter((line) => line.store === store && line.peer !== NO_QUEUE)
+  const on = (store) => lines.filter((line) => line.store === store && line.isRival)
   const [redis, postgres] = [on(NAMES.redis), on(NAMES.postgres)]
   return [
     `On Redis, Holdfast beats ${rivalsWith(1, redis)}.`,
@@ -185,11 +189,14 @@ function serverCapacity(rows) {
   return [header, '|---|--:|--:|---|', ...lines].join('\n')
 }
 
-function between(file, blocks) {
+/** Returns the text of the file, with the blocks in place of the part that `command` writes. */
+export function between(file, blocks, command = 'npm run bench -- --all') {
   const page = readFileSync(file, 'utf8')
-  const [from, to] = [page.indexOf(BEGIN), page.indexOf(END)]
-  if (from === -1 || to < from) throw new Error(`${file} needs the lines ${BEGIN} and ${END}`)
-  return [`${page.slice(0, from)}${BEGIN}`, ...blocks.filter(Boolean), page.slice(to)].join('\n\n')
+  const begin = `<!-- written by ${command} -->`
+  const from = page.indexOf(begin)
+  const to = page.indexOf(END, from)
+  if (from === -1 || to === -1) throw new Error(`${file} needs the lines ${begin} and ${END}`)
+  return [`${page.slice(0, from)}${begin}`, ...blocks.filter(Boolean), page.slice(to)].join('\n\n')
 }
 
 /** Returns the new text of each generated file, keyed by its path relative to `root`. */

@@ -13,6 +13,9 @@ function callsRow(id, label, options) {
   return row(id, label, options, { label, key: `${id.split('/')[2]}.serverCpu`, unit: CORE_SHARE })
 }
 
+/** A row of a feature that no peer has. It is compared with an extra figure of the same runs, without the feature. */
+const featureRow = (id, label, options, baseline) => ({ ...row(id, label, options), baseline })
+
 const BULLMQ = '--peer bullmq-defaults'
 const GRAPHILE = '--peer graphile-worker'
 const QUIET = 'backlog without progress and log'
@@ -36,6 +39,7 @@ const ONE_BUSY_QUEUE = `--workloads backlog --workers 1 --queues 20 ${BULLMQ}`
 const DISTANT = '20 queues, 20 ms away'
 const SHORT_JOBS = `--rtt 20 --work 2 ${ONE_BUSY_QUEUE}`
 const UNBATCHED = '20 workers with one slot'
+const ONE_SLOT = '--workers 20 --concurrency 1'
 const HUNDRED = `--workers 100 ${BULLMQ}`
 
 /** The rows are chosen by what users decide by, not by how well Holdfast does in them. */
@@ -96,8 +100,19 @@ export const PLAN = [
   row(
     'redis/fleet/unbatched',
     UNBATCHED,
-    `--workloads below-limit,unbatched --workers 20 --concurrency 1 --work 50 --jobs 600 --fsync everysec ${BULLMQ}`,
+    `--workloads below-limit,unbatched ${ONE_SLOT} --work 50 --jobs 600 --fsync everysec ${BULLMQ}`,
     { label: `${UNBATCHED}, rate limit not reached`, key: 'below-limit.jobCpu', unit: 'ms of server CPU/job' },
+  ),
+  row(
+    'redis/fleet/logging',
+    `${UNBATCHED}, a log line but no progress, before archiving`,
+    `--workloads logging ${ONE_SLOT} --work 50 --jobs 1000 --fsync everysec ${BULLMQ}`,
+  ),
+  featureRow(
+    'redis/fleet/named-limit',
+    `${UNBATCHED}, 80 jobs/s with a \`ctx.take\`, before archiving`,
+    `--workloads paced,named-limit ${ONE_SLOT} --work 200 --rate 80 --fsync everysec`,
+    { name: 'Holdfast without the take', key: 'paced.jobCpu' },
   ),
   row('redis/fleet/network', DISTANT, `--rtt 20 ${ONE_BUSY_QUEUE}`),
   row('redis/fleet/network-prefetch', `${DISTANT}, 2 ms jobs, prefetched by default`, SHORT_JOBS),

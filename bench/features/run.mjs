@@ -1,15 +1,18 @@
 // Measures the CPU time of each feature in plain jobs, and prints a Markdown table. ../README.md lists the options.
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { between } from '../all/page.mjs'
 import { commitOf } from '../checkout.mjs'
 import { startProcess } from '../command-process.mjs'
 import { parse, patternOf, SERVERS, usage } from '../options.mjs'
-import { quantile } from '../summary.mjs'
+import { summary } from '../summary.mjs'
 import { SCENES } from './scenes.mjs'
 
 const SIDE = new URL('./side.mjs', import.meta.url)
+const PAGE = new URL('../../docs/performance.md', import.meta.url)
+const COMMAND = 'node bench/features/run.mjs --page'
 const STORE_NAMES = { redis: 'Redis', postgres: 'PostgreSQL', sqlite: 'SQLite' }
 /** V8 is still compiling before this many jobs. */
 const WARM_UP_JOBS = 10_000
@@ -24,11 +27,14 @@ const values = parse({
   store: text(Object.keys(STORE_NAMES).join()),
   sizes: text('100,500'),
   rows: text(''),
+  runs: text('3'),
   against: { type: 'string' },
   cold: { type: 'boolean', default: false },
+  page: { type: 'boolean', default: false },
 })
 const stores = values.store.split(',')
 const sizes = values.sizes.split(',').map(Number)
+const runs = Number(values.runs)
 const pattern = patternOf(values.rows)
 const rows = SCENES.map(([name, through], index) => ({ name, through, index, cells: [] })).filter(({ name, through }) =>
   pattern.test(`${name} ${through}`),
@@ -36,7 +42,10 @@ const rows = SCENES.map(([name, through], index) => ({ name, through, index, cel
 const checkouts = values.against === undefined ? [root] : [root, resolve(values.against)]
 if (!stores.every((store) => Object.hasOwn(STORE_NAMES, store))) usage('--store must list redis, postgres or sqlite')
 if (!sizes.every((size) => Number.isInteger(size) && size > 0)) usage('--sizes must list whole numbers above 0')
+if (!(Number.isInteger(runs) && runs > 0)) usage('--runs must be a whole number above 0')
 if (rows.length === 0) usage('--rows matches no feature')
+if (values.page && (values.rows || values.against || values.cold || runs < 3))
+  usage('--page needs at least 3 --runs, and cannot be used with --rows, --against or --cold')
 
 // Exit on a signal, so that the exit handlers remove the servers and the folders.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1))
@@ -70,6 +79,9 @@ async function openSide(store, checkout) {
 
 const cellOf = ([ours, theirs]) => (theirs === undefined ? ours : `${ours} (${theirs})`)
 
+/** Each run has the cost of every side. */
+const mediansOf = (runs) => checkouts.map((_, side) => summary(runs.map((costs) => costs[side])).median)
+
 /** Adds the store's cells to the rows, and returns its cell for a plain job. */
 async function measureStore(store) {
   const sides = []
@@ -80,24 +92,23 @@ async function measureStore(store) {
     return costs
   }
   if (!values.cold) await measure(undefined, WARM_UP_JOBS)
-  const [plainCosts, measured] = [[], []]
-  for (const [position, row] of rows.entries()) {
-    console.error(`${Math.round(process.uptime())} s  ${store}: ${row.name}, ${row.through}`)
-    if (position % SCENES_PER_PLAIN === 0)
-      plainCosts.push(await measure(undefined, values.cold ? sizes[0] : PLAIN_JOBS))
-    // Every command is a new process, which nothing can warm up.
-    if (!values.cold && row.through !== 'CLI') await measure(row.index, WARM_UP_ITEMS)
-    for (const size of sizes) measured.push({ row, costs: await measure(row.index, size) })
+  const plainRuns = []
+  const cellRuns = rows.map(() => sizes.map(() => []))
+  // A run covers all rows, so that a slow period of the machine affects only one run of each.
+  for (let run = 1; run <= runs; run += 1) {
+    for (const [position, row] of rows.entries()) {
+      console.error(`${Math.round(process.uptime())} s  ${store}, run ${run}: ${row.name}, ${row.through}`)
+      if (position % SCENES_PER_PLAIN === 0)
+        plainRuns.push(await measure(undefined, values.cold ? sizes[0] : PLAIN_JOBS))
+      // Every command is a new process, which nothing can warm up.
+      if (run === 1 && !values.cold && row.through !== 'CLI') await measure(row.index, WARM_UP_ITEMS)
+      for (const [column, size] of sizes.entries()) cellRuns[position][column].push(await measure(row.index, size))
+    }
   }
   for (const side of sides) await side.stop()
-  const medianOf = (side) =>
-    quantile(
-      plainCosts.map((costs) => costs[side]),
-      0.5,
-    )
-  const plainMs = sides.map((_, side) => medianOf(side))
-  for (const { row, costs } of measured)
-    row.cells.push(cellOf(costs.map((ms, side) => (ms / plainMs[side]).toFixed(1))))
+  const plainMs = mediansOf(plainRuns)
+  const inPlainJobs = (runs) => cellOf(mediansOf(runs).map((ms, side) => (ms / plainMs[side]).toFixed(1)))
+  for (const [position, row] of rows.entries()) row.cells.push(...cellRuns[position].map(inPlainJobs))
   return `${cellOf(plainMs.map((ms) => ms.toFixed(2)))} ms on ${STORE_NAMES[store]}`
 }
 
@@ -105,10 +116,16 @@ const plainCells = []
 for (const store of stores) plainCells.push(await measureStore(store))
 
 const columns = stores.flatMap((store) => sizes.map((size) => `${STORE_NAMES[store]}, ${size.toLocaleString('en')}`))
-const printLine = (cells) => console.log(`| ${cells.join(' | ')} |`)
-printLine(['Cost in plain jobs', 'Through', ...columns])
-console.log(`|---|---|${'--:|'.repeat(columns.length)}`)
-for (const { name, through, cells } of rows) printLine([name, through, ...cells])
-console.log(`\nA plain job takes ${plainCells.join(', ')}.`)
+const lineOf = (cells) => `| ${cells.join(' | ')} |`
 const machine = `${cpus().length} cores (${cpus()[0]?.model})`
-console.log(`Measured on ${machine}, commit ${cellOf(checkouts.map(commitOf))}, Node ${process.versions.node}.`)
+const table = [
+  lineOf(['Cost in plain jobs', 'Through', ...columns]),
+  `|---|---|${'--:|'.repeat(columns.length)}`,
+  ...rows.map(({ name, through, cells }) => lineOf([name, through, ...cells])),
+  '',
+  `A plain job takes ${plainCells.join(', ')}.`,
+  `Each figure is ${runs === 1 ? 'a single run' : `the median of ${runs} runs`}.`,
+  `Measured on ${machine}, commit ${cellOf(checkouts.map(commitOf))}, Node ${process.versions.node}.`,
+].join('\n')
+console.log(table)
+if (values.page) writeFileSync(PAGE, between(PAGE, [table], COMMAND))

@@ -6,8 +6,12 @@ import { burst, times, until } from './stage.mjs'
 
 const KEYS = 100
 const PAGE = 100
+const BATCH = { size: 50, maxWait: '50ms' }
+const MODEL = new URL('./model.py', import.meta.url)
+const UNREACHED = { limit: 1_000_000, per: '1s' }
 const LONG = { timeout: '1d' }
 const keyOf = ({ index }) => `key${index % KEYS}`
+const withKey = (index) => ({ concurrencyKey: keyOf({ index }) })
 
 /** Enqueues single jobs, and runs them. */
 const jobs =
@@ -30,6 +34,32 @@ const oneWorkflow = (body) => async (stage, count) => {
     handle(job, () => 1),
   )
   return { run: async () => (await hf.enqueue(flow, null)).result() }
+}
+
+/** The first job starts the interpreter, and does not count. */
+const inPython =
+  (options) =>
+  async ({ hf, job, load, work }, count) => {
+    const python = await load('integrations/python/python.js')
+    const { completed } = await work(python.inPython(job, MODEL, { concurrency: 1, ...options }))
+    await hf.enqueue(job, null).then(() => completed(1))
+    return { run: () => burst(count, (index) => hf.enqueue(job, { index })).then(() => completed(count + 1)) }
+  }
+
+/** Follows waiting workflows by their ids. Each has two steps, and is read once. */
+async function inspected({ hf, machines, suspend }, count) {
+  const { jobs } = await suspend(count, 'signal', async (ctx) => {
+    for (const name of ['first', 'second']) await ctx.step(name, () => 1)
+    await ctx.waitFor('go', LONG)
+  })
+  async function inspect(index) {
+    let isShown = false
+    const subscription = machines.inspectJobs(hf, { id: jobs[index].id }, () => (isShown = true))
+    await subscription.ready
+    subscription.unsubscribe()
+    if (!isShown) throw new Error('the inspector has shown nothing')
+  }
+  return { run: () => burst(count, inspect) }
 }
 
 const signals = (send) => async (stage, count) => {
@@ -66,13 +96,19 @@ async function readPages(read, count) {
 
 const RUNNING = {
   'Delayed job': jobs({ options: () => ({ delay: 100 }) }),
+  'Job with a deadline': jobs({ definition: { deadline: '24h' } }),
   'Job with an idempotency key': jobs({ options: (index) => ({ idempotencyKey: `key${index}` }) }),
   'Unique job': jobs({ options: (index) => ({ unique: index }) }),
   'Debounced job': jobs({ options: (index) => ({ debounce: { key: index, wait: 100 } }) }),
   'Job in a sequence': jobs({ definition: { sequence: keyOf } }),
   'Job in a topic': jobs({ definition: { topic: 'orders', key: keyOf } }),
-  'Job in a fair queue': jobs({ policy: { fair: true }, options: (index) => ({ concurrencyKey: keyOf({ index }) }) }),
-  'Job under a rate limit': jobs({ policy: { rate: { limit: 1_000_000, per: '1s' } } }),
+  'Job in a fair queue': jobs({ policy: { fair: true }, options: withKey }),
+  'Job under a rate limit': jobs({ policy: { rate: UNREACHED } }),
+  'Job under a rate limit per key': jobs({ policy: { ratePerKey: UNREACHED }, options: withKey }),
+  'Job that takes from a named limit'(stage, count) {
+    const provider = stage.defineLimit('provider', [UNREACHED])
+    return jobs({ handler: (_input, ctx) => ctx.take(provider).then(() => 1) })(stage, count)
+  },
   'Job with progress and a log line': jobs({
     handler(_input, ctx) {
       ctx.log.info('checked')
@@ -84,8 +120,19 @@ const RUNNING = {
     const completeAll = (batch) => {
       for (const each of batch) each.complete(1)
     }
-    const { completed } = await work(handleBatch(job, completeAll, { size: 50, maxWait: '50ms' }))
+    const { completed } = await work(handleBatch(job, completeAll, BATCH))
     return { run: () => burst(count, (index) => hf.enqueue(job, { index })).then(() => completed(count)) }
+  },
+  'Job in Python': inPython(),
+  'Job in a Python batch': inPython({ batch: BATCH }),
+  async 'Job of `ctx.enqueueMany`'({ hf, job, defineJob, handle, work }, count) {
+    const parent = defineJob('parent')
+    const requests = times(count, (index) => ({ job, input: { index } }))
+    const { completed } = await work(
+      handle(parent, (_input, ctx) => ctx.enqueueMany(requests).then(() => 1)),
+      handle(job, () => 1),
+    )
+    return { run: () => hf.enqueue(parent, null).then(() => completed(count + 1)) }
   },
   async 'Job whose result is awaited'({ job, handle, work, fill }, count) {
     await work(handle(job, () => 1))
@@ -145,8 +192,16 @@ const RUNNING = {
 export const plain = jobs()
 
 const QUEUE = { queue: 'default' }
+const TENANT = { concurrencyKey: 'acme' }
 const finished = (state) => (stage, count) => stage.finish(count, state)
 const allIn = (state) => (count) => ({ [state]: count })
+
+/** Gives one tenant `count` jobs, and another as many. */
+const twoTenants = ({ job, fill }, count) =>
+  Promise.all([TENANT, { concurrencyKey: 'other' }].map((options) => fill(count, job, options)))
+
+const list = ({ hf }, count, filter) =>
+  readPages((cursor) => hf.list({ ...filter, limit: PAGE, ...(cursor && { cursor }) }), count)
 
 /** Each entry has the name of one item, the interface, and the scene. */
 export const SCENES = [
@@ -169,6 +224,16 @@ export const SCENES = [
     CLI: ({ cli }) => cli('cancel --all --queue default'),
     HTTP: ({ operation }) => operation('cancel', QUEUE),
   }),
+  ...bulk('Cancel of one of two tenants', twoTenants, (count) => ({ cancelled: count, queued: count }), {
+    library: ({ hf }) => hf.cancelMany({ ...QUEUE, ...TENANT }),
+  }),
+  ...bulk('Cancel of a dead letter', finished('dlq'), allIn('dlq'), {
+    // A cancelled dead letter is closed, but keeps its state.
+    async library({ hf }, count) {
+      const { done } = await hf.cancelMany({ ...QUEUE, state: 'dlq' })
+      if (done !== count) throw new Error(`${done} of ${count} dead letters were cancelled`)
+    },
+  }),
   ...bulk('Retry now', ({ job, fill }, count) => fill(count, job, { delay: '1h' }), allIn('queued'), {
     library: ({ hf }) => hf.retryNowMany(QUEUE),
     CLI: ({ cli }) => cli('retry --all --queue default'),
@@ -185,9 +250,13 @@ export const SCENES = [
     HTTP: ({ operation }) => operation('remove', { ...QUEUE, states: ['completed'] }),
   }),
   ...bulk('List', finished('completed'), allIn('completed'), {
-    library: ({ hf }, count) => readPages((cursor) => hf.list({ limit: PAGE, ...(cursor && { cursor }) }), count),
+    library: list,
     CLI: ({ cli }, count) => cli(`jobs --limit ${count}`),
     HTTP: ({ http }, count) =>
       readPages((cursor) => http(`jobs?${new URLSearchParams({ limit: PAGE, cursor: cursor ?? '' })}`), count),
   }),
+  ...bulk('List of one of two tenants', twoTenants, (count) => ({ queued: 2 * count }), {
+    library: (stage, count) => list(stage, count, { ...QUEUE, ...TENANT }),
+  }),
+  ['Workflow in `inspectJobs`', 'library', inspected],
 ]

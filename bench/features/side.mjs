@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { serveCommands } from '../command-process.mjs'
-import { clientCpuMicroseconds, endedChildrenMicroseconds } from '../process-cpu.mjs'
+import { treeCpuMicroseconds } from '../process-cpu.mjs'
 import { plain, SCENES } from './scenes.mjs'
 import { openStage } from './stage.mjs'
 
@@ -10,20 +10,19 @@ process.env.HOLDFAST_LOG = 'silent'
 const { checkout, url } = JSON.parse(process.argv[2])
 const load = (path) => import(pathToFileURL(join(checkout, 'dist/src', path)))
 const [holdfast, machines] = await Promise.all([load('index.js'), load('integrations/xstate/index.js')])
-const cpu = () => clientCpuMicroseconds() + endedChildrenMicroseconds()
 let stage
 let prepared
 
 serveCommands({
   /** Without an index, prepares plain jobs. */
   async prepare({ index, count, namespace }) {
-    stage = await openStage({ checkout, holdfast, machines, url, namespace })
+    stage = await openStage({ checkout, holdfast, machines, load, url, namespace })
     prepared = await (SCENES[index]?.[2] ?? plain)(stage, count)
   },
   async run() {
-    const before = cpu()
+    const before = treeCpuMicroseconds()
     await prepared.run()
-    return { cpu: cpu() - before }
+    return { cpu: treeCpuMicroseconds() - before }
   },
   async finish() {
     for (const [state, expected] of Object.entries(prepared.counts ?? {})) {

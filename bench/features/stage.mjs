@@ -32,7 +32,7 @@ export async function burst(count, call) {
   await Promise.all(times(CONCURRENCY, caller))
 }
 
-export async function openStage({ checkout, holdfast, machines, url, namespace }) {
+export async function openStage({ checkout, holdfast, machines, load, url, namespace }) {
   const { connect, defineJob, handle, PermanentError } = holdfast
   const hf = await connect(url, { namespace, topics: { orders: { partitions: 8 } } })
   const job = defineJob('job')
@@ -91,5 +91,5 @@ export async function openStage({ checkout, holdfast, machines, url, namespace }
     await untilStored(() => http(`operations/${encodeURIComponent(id)}`).then(hasEnded))
   }
 
-  return { ...holdfast, machines, hf, job, flow, fill, work, finish, suspend, cli, http, operation }
+  return { ...holdfast, machines, load, hf, job, flow, fill, work, finish, suspend, cli, http, operation }
 }

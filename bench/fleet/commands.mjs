@@ -22,10 +22,10 @@ export function commandRunner(options, { now, sleep, connect }) {
     return items && { count: items.length }
   }
 
-  const withInput = ({ id, workMs, isEveryday, ...job }) => ({
-    ...job,
-    input: { id, workMs, dueAt: now() + (job.delay ?? 0), ...(isEveryday ? orderOf(EVERYDAY_BYTES) : { pad }) },
-  })
+  const withInput = ({ id, workMs, isEveryday, flags, ...job }) => {
+    const payload = isEveryday ? orderOf(EVERYDAY_BYTES) : { pad }
+    return { ...job, input: { id, workMs, dueAt: now() + (job.delay ?? 0), ...flags, ...payload } }
+  }
 
   const commands = {
     async startWorkers(services) {

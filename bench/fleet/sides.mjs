@@ -1,15 +1,18 @@
 // The libraries that run in a fleet. `startWorker` and `openProducer` each open a client with its own connections.
 // A job is `{ queue, service, key, delay, isOrdered, input }`, where `queue` and `service` are indexes.
-// A worker calls `handler(input, scheduledFor, report)`, where `report` stores progress and a log line.
+// A worker calls `handler(input, scheduledFor, report)`, where `report` stores a log line and progress.
+// With `onlyLogs` in the input, it stores no progress. With `takes`, the job first takes from a named limit.
 
 const STREAM = 'events'
 const LOG_LINE = 'checked'
+/** The windows of a named limit that is never reached. They are short, so that a few seconds fill their history. */
+const WINDOWS = ['2s', '3s'].map((per) => ({ limit: 1_000_000, per }))
 
 const queueNames = ({ kind, queues }) => Array.from({ length: queues }, (_, index) => `${kind}-${index}`)
 
 async function holdfast(options, connectOnHost) {
   const { url, namespace, kind, concurrency, partitions, prefetch, hasLeaseThreads } = options
-  const { connect: connectInRealTime, defineJob, handle } = await import('../holdfast.mjs')
+  const { connect: connectInRealTime, defineJob, defineLimit, handle } = await import('../holdfast.mjs')
   const connect = connectOnHost ?? connectInRealTime
   const queues = queueNames(options)
   const types = ['invoice', 'email'].map((type) => defineJob(type))
@@ -17,9 +20,10 @@ async function holdfast(options, connectOnHost) {
   // A connection attempt can time out while hundreds of clients start on one machine.
   const open = () => connect(url, settings).catch(() => connect(url, settings))
   const threadOptions = hasLeaseThreads ? {} : { maxBlocked: 0 }
-  const reporter = (ctx) => () => {
+  const provider = defineLimit('provider', WINDOWS)
+  const reporter = (input, ctx) => () => {
     ctx.log.info(LOG_LINE)
-    return ctx.progress(0.5)
+    return input.onlyLogs || ctx.progress(0.5)
   }
 
   function entryOf({ queue = 0, service = 0, key, delay, isOrdered, input }) {
@@ -34,7 +38,11 @@ async function holdfast(options, connectOnHost) {
         const consume = (events) => Promise.all(events.map(({ value }) => handler(value)))
         return hf.stream(STREAM, { partitions }).consume('readers', consume, threadOptions)
       }
-      const handlers = [handle(types[service], (input, ctx) => handler(input, ctx.scheduledFor, reporter(ctx)))]
+      async function run(input, ctx) {
+        if (input.takes) await ctx.take(provider)
+        return handler(input, ctx.scheduledFor, reporter(input, ctx))
+      }
+      const handlers = [handle(types[service], run)]
       const worker = await hf.worker({ queues, concurrency, handlers, prefetch, ...threadOptions })
       worker.on('blocked', onBlocked)
       return worker
@@ -74,7 +82,7 @@ async function bullmq(options) {
   return {
     startWorker(_service, handler) {
       const settings = { connection: open({ migrate: false }), concurrency }
-      const reporter = (job) => () => Promise.all([job.log(LOG_LINE), job.updateProgress(50)])
+      const reporter = (job) => () => Promise.all([job.log(LOG_LINE), job.data.onlyLogs || job.updateProgress(50)])
       // The id of a scheduled job ends with its due time.
       const processor = (job) => handler(job.data, job.id.split(':').at(-1), reporter(job))
       return Promise.all(names.map((name) => new Worker(name, processor, settings, backend).waitUntilReady()))

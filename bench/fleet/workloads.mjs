@@ -6,6 +6,8 @@ import { times } from './fleet.mjs'
 const LEAD_SECONDS = 1
 /** Workers take longer to adapt to due times that they compete for. */
 const TIMED_LEAD_SECONDS = 3
+/** The longest window of the named limit in `sides.mjs`. A take can cost more once the limit has a full history. */
+const WINDOW_SECONDS = 3
 const DELAY_MS = 1_000
 /** Exceeds the 32 MB of a Redis queue that stay out of the archive. */
 const HISTORY_JOBS = 12_000
@@ -19,16 +21,24 @@ const scatter = (index) => (index * GOLDEN_RATIO) % 1
 /** Jobs of equal length finish together and share their calls, which real jobs rarely do. */
 const varied = (meanMs, index) => 2 * meanMs * scatter(index)
 
+const everydayJob = (fleet, index, flags) => ({ isEveryday: true, workMs: varied(fleet.options.work, index), flags })
+
+/** Awaits one enqueue after the other, and then the last job. */
+async function runSingles(fleet, flags) {
+  const jobs = times(fleet.options.jobs, (index) => fleet.newJob(everydayJob(fleet, index, flags)))
+  await fleet.producer.call('addInTurn', jobs)
+  await fleet.drain()
+}
+
 function addBacklog(fleet, count, fieldsOf = () => ({})) {
   const jobs = times(count, (index) => fleet.newJob(fieldsOf(index)))
   return fleet.producer.call('addMany', jobs)
 }
 
 /** Enqueues single jobs at uneven intervals, without waiting for replies, so a slow store cannot lower the rate. */
-async function steady(fleet, measure, fields = {}) {
+async function steady(fleet, measure, fieldsOf = () => ({}), leadSeconds = LEAD_SECONDS) {
   const { rate, seconds } = fleet.options
-  const leadSeconds = fields.delay === undefined ? LEAD_SECONDS : TIMED_LEAD_SECONDS + fields.delay / 1_000
-  const jobs = times(rate * (leadSeconds + seconds), () => fleet.newJob(fields))
+  const jobs = times(rate * (leadSeconds + seconds), (index) => fleet.newJob(fieldsOf(index)))
   const add = async (job, index) => {
     await fleet.host.sleep(((index + scatter(index)) * 1_000) / rate)
     await fleet.producer.call('add', job)
@@ -47,24 +57,25 @@ async function backlog(fleet, measure) {
 
 /** Everyday jobs from single enqueues to the archive. With one slot per worker, no two jobs share a call. */
 async function unbatched(fleet, measure) {
-  const { store, jobs, work } = fleet.options
-  async function finish() {
-    await fleet.drain()
-    if (store === 'redis') await fleet.producer.call('archive')
-  }
-  function runSingles() {
-    const singles = times(jobs, (index) => fleet.newJob({ isEveryday: true, workMs: varied(work, index) }))
-    return fleet.producer.call('addInTurn', singles).then(finish)
-  }
+  const archive = () => fleet.options.store === 'redis' && fleet.producer.call('archive')
+  const runRound = () => runSingles(fleet).then(archive)
   if (!fleet.hasHistory) {
     await addBacklog(fleet, HISTORY_JOBS, () => ({ isEveryday: true }))
-    await finish()
+    await fleet.drain().then(archive)
     // The size of the newest jobs decides how many stay out of the archive. These are larger than those of the backlog,
     // so their first round also archives part of the backlog.
-    await runSingles()
+    await runRound()
     fleet.hasHistory = true
   }
-  await measure(runSingles)
+  await measure(runRound)
+  return []
+}
+
+/** Everyday jobs whose log line travels with the ack, because they report no progress. */
+async function logging(fleet, measure) {
+  const runRound = () => runSingles(fleet, { onlyLogs: true })
+  await runRound()
+  await measure(runRound)
   return []
 }
 
@@ -110,10 +121,14 @@ async function quiet(fleet, measure) {
   const meanMs = (1_000 * slots) / BUSY_JOBS_PER_SECOND
   const count = slots + BUSY_JOBS_PER_SECOND * (LEAD_SECONDS + seconds)
   await addBacklog(fleet, count, (index) => ({ workMs: varied(meanMs, index) }))
-  return steady(fleet, measure, { queue: queues - 1 })
+  return steady(fleet, measure, () => ({ queue: queues - 1 }))
 }
 
-const steadyWith = (fields) => (fleet, measure) => steady(fleet, measure, fields)
+const steadyWith = (fields, leadSeconds) => (fleet, measure) => steady(fleet, measure, () => fields, leadSeconds)
+const delayed = steadyWith({ delay: DELAY_MS }, TIMED_LEAD_SECONDS + DELAY_MS / 1_000)
+
+const paced = (flags) => (fleet, measure) =>
+  steady(fleet, measure, (index) => everydayJob(fleet, index, flags), WINDOW_SECONDS)
 
 /**
  * Workloads of one `kind` share a fleet. `main` names the main figure. `hasPeer` is set if BullMQ has the feature, and
@@ -122,13 +137,16 @@ const steadyWith = (fields) => (fleet, measure) => steady(fleet, measure, fields
 export const WORKLOADS = {
   idle: { main: 'idleCalls', hasPeer: true },
   plain: { kind: 'queue', main: 'calls', hasPeer: true, run: steady },
-  delayed: { kind: 'queue', main: 'calls', hasPeer: true, run: steadyWith({ delay: DELAY_MS }) },
+  delayed: { kind: 'queue', main: 'calls', hasPeer: true, run: delayed },
   limited: { kind: 'queue', main: 'calls', hasPeer: true, run: limited },
   'limited-work': { kind: 'queue', main: 'calls', hasPeer: true, run: limitedWork },
   scheduled: { kind: 'queue', main: 'calls', hasPeer: true, run: scheduled },
   backlog: { kind: 'queue', main: 'throughput', hasPeer: true, run: backlog },
   unbatched: { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: unbatched },
   'below-limit': { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: belowLimit },
+  logging: { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: logging },
+  paced: { kind: 'queue', main: 'jobCpu', hasPeer: true, warmsUp: true, run: paced() },
+  'named-limit': { kind: 'queue', main: 'jobCpu', warmsUp: true, run: paced({ takes: true }) },
   sequences: { kind: 'queue', main: 'calls', run: steadyWith({ isOrdered: true }) },
   quiet: { kind: 'queue', main: 'p99', run: quiet },
   services: { kind: 'services', main: 'p99', run: steady },

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { Redis } from 'ioredis'
 import { expect, onTestFinished, test } from 'vitest'
-import { figure, filesOf, RESULT } from '../../bench/all/page.mjs'
+import { between, figure, filesOf, RESULT } from '../../bench/all/page.mjs'
 import { argumentsOf, PLAN } from '../../bench/all/plan.mjs'
 import { orderOf } from '../../bench/everyday/input.mjs'
 import { loadScenario, readOptions, STORES } from '../../bench/options.mjs'
@@ -85,6 +85,14 @@ test('the summary qualifies a subject whose rows disagree, and keeps the stores 
   expect(page).toContain(`On PostgreSQL, it beats ${NOBODY}, but loses to ${BULLMQ}.`)
 })
 
+test('a row without a peer is compared with its own baseline, which the summary does not call a rival', () => {
+  const ours = { median: 2, extra: { 'paced.jobCpu': 1 } }
+  const rows = { 'redis/fleet/named-limit': reportOf(2, 1, { ours, peer: undefined, unit: 'ms' }) }
+  const page = filesOf(rows, root)['docs/performance.md']
+  expect(page).toContain('| 2 ms | Holdfast without the take: 1 ms | 0.50 |')
+  expect(page).toContain(`On Redis, it loses to ${NOBODY}.`)
+})
+
 test('each row names the commit and the machine that it was measured on', () => {
   const on = (commit: string, model: string) => reportOf(1, 2, { commit, machine: { model } })
   const rows = {
@@ -134,11 +142,19 @@ test('compute jobs run with a blob store', () => {
 })
 
 test('the table of feature costs has a row for each interface', () => {
-  const args = [join(root, 'bench/features/run.mjs'), ...'--store sqlite --sizes 5 --rows Cancel --cold'.split(' ')]
+  const options = '--store sqlite --sizes 5 --rows Cancel --runs 2 --cold'
+  const args = [join(root, 'bench/features/run.mjs'), ...options.split(' ')]
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   expect(status, stderr).toBe(0)
   for (const through of ['library', 'CLI', 'HTTP'])
     expect(stdout).toMatch(new RegExp(`Cancel . ${through} . \\d+\\.\\d `))
+  expect(stdout).toContain('the median of 2 runs')
+})
+
+test('publishing the feature costs replaces their table, and no other part of the page', () => {
+  const file = join(root, 'docs/performance.md')
+  const page = between(file, ['NEW TABLE'], 'node bench/features/run.mjs --page')
+  expect(page).toBe(read(file).replace(/^\| Cost in plain jobs .*?^Measured on .*?$/ms, 'NEW TABLE'))
 })
 
 test('--url rejects a Redis server with keys in any database, and restores the settings of an empty one', async () => {
