@@ -1,5 +1,6 @@
 -- The expiring locks that choose one worker for each periodic task. Lists of names are separated by spaces.
 
+local bulk = require('lib/bulk')
 local clock = require('lib/clock')
 
 local function remove(...)
@@ -20,10 +21,12 @@ local function acquire(worker_id, names, lock_ms)
     redis.call('HSET', Key.task_locks, field, value)
     redis.call('ZADD', Key.task_lock_expiry, Format.integer(clock.now + lock_ms), field)
   end
-  local granted = {}
-  for name in string.gmatch(names, '%S+') do
+  local requested, granted = {}, {}
+  for name in string.gmatch(names, '%S+') do table.insert(requested, name) end
+  for index, holder in ipairs(bulk.read('HMGET', Key.task_locks, requested)) do
+    local name = requested[index]
     local remaining_ms = (tonumber(redis.call('ZSCORE', Key.task_lock_expiry, name)) or 0) - clock.now
-    if remaining_ms <= 0 or remaining_ms > 2 * lock_ms or redis.call('HGET', Key.task_locks, name) == worker_id then
+    if remaining_ms <= 0 or remaining_ms > 2 * lock_ms or holder == worker_id then
       store(name, worker_id)
       table.insert(granted, name)
     end
