@@ -50,7 +50,7 @@ test.each([{ retentionMs: 0 }, { retentionMs: null }, { outputRetentionMs: 5 }, 
 test.each([
   ['m', false],
   ['mk', true],
-  ['ulm', true],
+  ['um', true],
 ])('reports remaining work with the flags %s, and whether a wake-up token exists', async (flags, hasToken) => {
   const { servers, listener, ack } = start()
   servers.answer = async () => applied(flags)
