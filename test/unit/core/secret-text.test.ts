@@ -25,6 +25,8 @@ it.each([
   ['{"Authorization":"Basic YTpi=="}', '{"Authorization":"Basic ***"}'],
   ['GET /v1/generate?key=abc&page=2', 'GET /v1/generate?key=***&page=2'],
   ['curl -H "x-api-key: abc" -H "PRIVATE-TOKEN: def"', 'curl -H "x-api-key: ***" -H "PRIVATE-TOKEN: ***"'],
+  ['x-api-key: sk!ab#c@d, status 401', 'x-api-key: ***, status 401'],
+  ['SignedHeaders=host;x-amz-date, Signature=fe5f80f7', 'SignedHeaders=host;x-amz-date, Signature=***'],
   ['Authorization: Token abc', 'Authorization: Token ***'],
   ['authorization: lin_api_0123456789abcdef', 'authorization: ***'],
   ['curl -H authorization: lin_api_0123456789abcdef', 'curl -H authorization: ***'],
