@@ -117,3 +117,13 @@ test('does not list the key that a hook has inherited from a hidden or redacted 
   const redacting: DashboardOptions = { ...admin, redact: (value, { type }) => (type === 'payroll' ? null : value) }
   expect(await keysOf(redacting)).toEqual(['acme', '(hidden)'])
 })
+
+test('lists no inherited key after an outage has caused more hooks than the sample holds', async () => {
+  const { hf, api } = await open()
+  const onDead = defineJob<unknown>('refund', { queue: 'orders' })
+  const payroll = defineJob<null>('payroll', { queue: 'hr', retry: retry.none(), onDead })
+  for (let index = 0; index < 120; index += 1) await hf.enqueue(payroll, null, { concurrencyKey: `bob-${index}` })
+  await hf.runUntilEmpty({ handlers: [handle(payroll, () => Promise.reject(new Error('down')))] })
+  const { keys } = await api(RESTRICTED, 'queues/orders/keys')
+  expect(new Set(keys.map(({ key }: { key: string }) => key))).toEqual(new Set(['(hidden)']))
+})
