@@ -80,7 +80,8 @@ ${final.map((state) => `  ${state} --> [*]`).join('\n')}
 |---|---|
 ${events.map((event) => `| ${event} | ${MEANING[event]} |`).join('\n')}
 
-\`${final.join('`, `')}\` are terminal states. Every store rejects a transition that is not in the diagram.
+\`${final.join('`, `')}\` are terminal states. Every store rejects a transition that is not in the diagram. A job
+that was enqueued by name can go from \`running\` to \`waiting\`: it is released, and held for its sequence, in one write.
 `
 }
 
