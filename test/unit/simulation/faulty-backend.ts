@@ -13,9 +13,9 @@ import type { Heartbeat, MessageType, Reply, Request } from '#dist/src/backends/
 import { hintOthers, localSubscription, neverChanges } from '#dist/src/backends/shared/local.js'
 import { withDeadline } from '#dist/src/core/clock.js'
 import { type ErrorCode, HoldfastError } from '#dist/src/core/errors.js'
-import { failureMarkOf } from '#dist/src/worker/step-aside/fault-marks.js'
 import type { SeededRandom } from '../../support/simulation/random.ts'
 import type { VirtualProcess, World } from '../../support/simulation/virtual-time.ts'
+import { FailingWorkers } from './failing-workers.ts'
 import { type Fact, factsOf } from './history.ts'
 
 /** Probabilities range from 0 to 1. Times are in milliseconds. */
@@ -67,9 +67,7 @@ export class SimulatedStore {
   /** When each worker last claimed or acknowledged a job, and when a job of each queue was last claimed. */
   readonly lastJobAt = new Map<string, number>()
   readonly lastStartAt = new Map<string, number>()
-  /** The fault marks that each worker has published, and the types of its last claim. */
-  private readonly faultMarks = new Map<string, readonly string[]>()
-  private readonly claimedTypes = new Map<string, readonly string[] | null | undefined>()
+  readonly failingWorkers = new FailingWorkers()
   private readonly heartbeats = new Map<string, Heartbeat & { readonly origin: string }>()
 
   constructor(world: World) {
@@ -100,24 +98,19 @@ export class SimulatedStore {
     }
   }
 
-  private noteHeartbeats({ workers, stoppedWorkerIds, member }: Request<'worker.heartbeat'>, origin: string): void {
+  private noteHeartbeats(request: Request<'worker.heartbeat'>, origin: string): void {
+    const { workers, stoppedWorkerIds } = request
     for (const worker of workers) this.heartbeats.set(worker.id, { ...worker, origin })
-    if (member?.record && workers[0]) this.faultMarks.set(workers[0].id, JSON.parse(member.record).faults ?? [])
+    this.failingWorkers.noteHeartbeat(request, this.world.time)
     for (const id of stoppedWorkerIds) this.heartbeats.delete(id)
   }
 
   private noteWork({ acks, claims }: Request<'job.ackAndClaim'>, { claimResults }: Reply<'job.ackAndClaim'>): void {
-    for (const { workerId, types } of claims) this.claimedTypes.set(workerId, types)
+    this.failingWorkers.noteClaims(claims)
     const jobs = claimResults.flatMap((result) => result.jobs)
     for (const { token } of [...acks, ...jobs])
       this.lastJobAt.set(token.split(':').slice(1, -1).join(':'), this.world.time)
     for (const { queue } of jobs) this.lastStartAt.set(queue, this.world.time)
-  }
-
-  /** True while a worker that keeps failing the type leaves it to the others, which may include one that has just died. */
-  hasSteppedAside(workerId: string, type: string): boolean {
-    const isFailing = this.faultMarks.get(workerId)?.includes(failureMarkOf(type)) === true
-    return isFailing && this.claimedTypes.get(workerId)?.includes(type) === false
   }
 
   /** Unlike the store's worker list, this omits a worker as soon as its process has ended. */

@@ -10,7 +10,6 @@
 import { MemoryBackend } from '#dist/src/backends/memory/backend.js'
 import type { StoredJob, Topic } from '#dist/src/backends/protocol/index.js'
 import { connectWith } from '#dist/src/client/client.js'
-import { DEFAULTS } from '#dist/src/core/options/config.js'
 import type { Explanation } from '#dist/src/observe/explain/explain.js'
 import { partitionsBefore } from '#dist/src/partitions/partition.js'
 import { over } from '../../support/faulty-backend.ts'
@@ -18,6 +17,7 @@ import { silent } from '../../support/silent.ts'
 import { SeededRandom } from '../../support/simulation/random.ts'
 import { storeOptions } from '../../support/store-options.ts'
 import type { Violation } from './checkers.ts'
+import { HEARTBEAT_GAP_MS } from './failing-workers.ts'
 import type { SimulatedStore } from './faulty-backend.ts'
 
 const LOOK_MS = 125
@@ -25,8 +25,6 @@ const LOOK_MS = 125
 const PROMPT_MS = 125
 /** A hand-over takes an ack, a hint and two claims. */
 const TRIPS = 8
-/** `explain` knows the slots of a worker from its heartbeat. */
-const HEARTBEAT_GAP_MS = 1.2 * DEFAULTS.heartbeatMs
 const STORED_REASONS = ['paused', 'key_paused', 'behind_head', 'limit', 'rate', 'key_limit', 'key_rate']
 const WORKER_REASONS = ['busy', 'no_worker', 'no_handler']
 
@@ -94,13 +92,17 @@ export class WaitingRules {
       const reasons = reasonsOf(job)
       const free = workers.filter(
         ({ id, isFree, queues, types }) =>
-          isFree && queues.includes(job.queue) && types.includes(job.type) && !store.hasSteppedAside(id, job.type),
+          isFree &&
+          queues.includes(job.queue) &&
+          types.includes(job.type) &&
+          !store.failingWorkers.mayLeave(id, job, store.world.time),
       )
       // A worker that starts or ends other jobs between two looks is not idle.
       const idleMs = Math.max(0, ...free.map(({ steadyMs }) => steadyMs))
       const waitedMs = ageOf(job.id, job.leaseEpoch, reasons, free.length > 0, store.lastStartAt.get(job.queue))
       if (reasons.length === 0 && Math.min(idleMs, waitedMs) > this.#boundMs)
         this.#report('wake-up', job, `has been runnable for ${waitedMs} ms beside ${free.map(({ id }) => id)}`)
+      // `explain` knows the slots of a worker from its heartbeat.
       if (waitedMs > 0) await this.#checkReasons(job, reasons, idleMs > HEARTBEAT_GAP_MS)
     }
   }
