@@ -1,5 +1,6 @@
 // Runs Holdfast on separate hosts whose network drops packets. README.md describes the cases.
 import { rmSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -21,8 +22,8 @@ npm run test:network -- --compare             measures Sentinel's losses beside 
 --build DIR   tests the build of another checkout`
 const SEEDS = 3
 const REPETITIONS = 3
-/** A case mostly waits for timeouts. */
-const CASES_AT_ONCE = 6
+/** A case often waits for timeouts, but a saturated machine misses the limit for the recovery. */
+const CASES_AT_ONCE = availableParallelism() + 1
 
 function readArguments() {
   const options = {

@@ -17,8 +17,6 @@ import { listJobs, readRun } from './records.mjs'
 const FOLDER = '/run/journals'
 /** Covers the longest documented recovery: the reaper ends a vanished transaction, and its job then runs again. */
 const RECOVERY_MS = 90_000
-/** A saturated machine drains slowly, so the wait continues for this long after a job has finished, up to a limit. */
-const DRAIN_MS = { idle: 30_000, extraMax: 150_000 }
 /** The producers continue for this long after the last fault, so that damage to later jobs shows. */
 const CALM_MS = 6_000
 /** After its last job, a store can still have a message to relay or a hook to enqueue. Maintenance finds it at the latest. */
@@ -35,27 +33,11 @@ async function prepare(holdfast, store) {
   mkdirSync(FOLDER)
 }
 
-/** Redrives the dead letters until every job has finished. Returns false if the time runs out. */
-async function drain(hf, deadline) {
-  let [end, finishedBefore] = [deadline, 0]
-  async function isDrained() {
-    await retrying(() => RECOVERIES['redrive all'](hf))
-    const jobs = await listJobs(hf)
-    const finished = jobs.filter(isFinished).length
-    if (finished > finishedBefore) end = Math.min(deadline + DRAIN_MS.extraMax, Math.max(end, now() + DRAIN_MS.idle))
-    finishedBefore = finished
-    return finished === jobs.length && (await openDeadLetters(hf)).length === 0
-  }
-  do if (await poll(isDrained, end - now(), 1_000)) return true
-  while (now() < end)
-  return false
-}
-
 /** Returns a violation for each part of the fleet that does not work again after the last fault. */
 async function recover(holdfast, hf, fleet, window) {
   const [healedAt, deadline, violations] = [Date.now(), now() + RECOVERY_MS, []]
-  async function expect(what, check) {
-    if (!(await poll(check, deadline - now(), 500))) violations.push(what)
+  async function expect(what, check, everyMs = 500) {
+    if (!(await poll(check, deadline - now(), everyMs))) violations.push(what)
   }
   await sleep(CALM_MS)
   for (const producer of fleet.producers) producer.send('stop')
@@ -73,7 +55,14 @@ async function recover(holdfast, hf, fleet, window) {
   for (const producer of fleet.producers)
     for (const decision of producer.events('decided'))
       if (overlaps(window, { ...decision, pid: producer.pid })) await retrying(() => decide(hf, decision))
-  if (!(await drain(hf, deadline))) violations.push('unfinished jobs or open dead letters remain')
+  await expect(
+    'unfinished jobs or open dead letters remain',
+    async () => {
+      await retrying(() => RECOVERIES['redrive all'](hf))
+      return (await listJobs(hf)).every(isFinished) && (await openDeadLetters(hf)).length === 0
+    },
+    1_000,
+  )
   return violations
 }
 
