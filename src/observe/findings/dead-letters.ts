@@ -51,8 +51,9 @@ export async function readUnresolved(
     const replay = states.get(newestReplayId(job, replays)) ?? null
     if (awaited.has(job.id) && (replay === null || isTerminal(replay))) return [{ job, blocksMachine: true }]
     const hasDeadCaller = job.invokedBy !== undefined && states.get(job.invokedBy) === 'dlq'
-    const isReplayed = replay === null ? job.replayed === true : replay !== 'cancelled'
-    return isRecent(job) && !isReplayed && !hasDeadCaller ? [{ job, blocksMachine: false }] : []
+    // Cancelling a dead letter resolves it, but cancelling its replay leaves the work undone.
+    const isResolved = job.cancelled === true || (replay === null ? job.replayed === true : replay !== 'cancelled')
+    return isRecent(job) && !isResolved && !hasDeadCaller ? [{ job, blocksMachine: false }] : []
   })
 }
 
