@@ -3,7 +3,7 @@
  * such record, because its new sub-jobs are replays of the old ones.
  */
 import type { BackendActor } from '../../actors/kernel/backend-actor.ts'
-import { readStates, readSteps } from '../../actors/kernel/store-reads.ts'
+import { readStates, readStepHeads, readSteps } from '../../actors/kernel/store-reads.ts'
 import { WITH_CALLER } from '../../backends/protocol/index.ts'
 import { isHoldfastError } from '../../core/errors.ts'
 import type { Checkpoint, JobDefinition, JobId } from '../../core/job.ts'
@@ -17,7 +17,7 @@ interface Context {
   readonly warn: Warn
 }
 
-/** The batch is small because the replies include a page of step results for each job. */
+/** The batch is small because the replies include a page of checkpoint heads for each job. */
 const BATCH_SIZE = 100
 
 /** The replays are already stored, so a failure must not make the application repeat them. */
@@ -42,12 +42,12 @@ export async function markSubJobs(
 
 /** For a caller whose replay is not listed. Every kind of replay repeats the calls that had not succeeded. */
 export async function markFailedCalls(caller: JobId, context: Context): Promise<void> {
-  const steps = (await readSteps(caller, context.backend)).filter((step) => headOf(step).outcome === 'done')
+  const steps = await readStepHeads(caller, context.backend, ({ outcome }) => outcome === 'done')
   await markSubJobs([{ replayOf: caller, steps }], context)
 }
 
 async function possibleCallers(ids: readonly JobId[], backend: BackendActor): Promise<readonly JobId[]> {
-  const { jobs } = await backend.ask('job.steps', { queries: ids.map((id) => ({ id, after: 0 })) })
+  const { jobs } = await backend.ask('job.steps', { queries: ids.map((id) => ({ id, after: 0 })), headsOnly: true })
   return ids.filter((_, index) => jobs[index]?.more || jobs[index]?.steps.some((step) => headOf(step).subJobs))
 }
 

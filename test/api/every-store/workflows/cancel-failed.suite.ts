@@ -35,6 +35,29 @@ export function cancelFailedSuite({ harness }: SuiteContext): void {
     })
 
   describe('cancel of a dead letter', () => {
+    it('reads none of its step results', async () => {
+      const report = defineJob('report', { workflow: true, onCancelled: defineJob('discard') })
+      const handler = handle(report, async (_, ctx) => {
+        await ctx.step('extract', () => 'row '.repeat(25_000))
+        throw new PermanentError('refused')
+      })
+      const producer = await harness().connect()
+      const { id } = await producer.enqueue(report, null)
+      await producer.runUntilEmpty({ handlers: [handler] })
+      const readers: MessageType[] = []
+      const operator = await harness().connect({
+        wrap: (backend) => {
+          const call: typeof backend.call = async (type, request) => {
+            const reply = await backend.call(type, request)
+            if (JSON.stringify(reply).includes('row row')) readers.push(type)
+            return reply
+          }
+          return over(backend, { call })
+        },
+      })
+      expect([await operator.cancel(id), readers]).toEqual(['cancelled', []])
+    })
+
     it('refunds the order once, and reports it as cancelled', async () => {
       const { hf, shop, id } = await deadOrder()
       expect([await hf.cancel(id), await hf.cancel(id)]).toEqual(['cancelled', 'already_terminal'])
