@@ -5,8 +5,8 @@
 import { decodeValue } from '../../../backends/codec.ts'
 import { delay } from '../../../core/clock.ts'
 import type { Failure } from '../../../core/job.ts'
-import { isSuccessor } from '../../../core/origin.ts'
 import { skippedGuardFailure } from '../../../rules/steps/errors.ts'
+import { COPIED_EPOCH } from '../../../rules/steps/waterfall.ts'
 import { abortReason } from '../abort-reason.ts'
 import type { Checkpoints } from './checkpoints.ts'
 import { BRANCH_WAIT } from './required-step.ts'
@@ -15,6 +15,8 @@ interface SkippedGuard {
   readonly marker: string
   /** True if the job has stored a call after the guard, so that the old path could repeat or contradict its work. */
   readonly isEntered: boolean
+  /** True if this job is a redrive or a replay, and has the answer from its source. */
+  readonly isInherited: boolean
 }
 
 /** Starts no new call, and returns a promise if steps are still running. */
@@ -50,10 +52,11 @@ export class OutdatedCode {
   #skippedGuards(): readonly SkippedGuard[] {
     const { cache } = this.checkpoints
     return cache.patchMarkers.flatMap((marker) => {
-      const decision = cache.stored.get(marker)?.end?.step
-      if (cache.isUsed(marker) || decision === undefined || decodeValue(decision.value) !== true) return []
-      const later = cache.calls.filter(({ number }) => number > decision.number)
-      return later.some(({ name }) => cache.isUsed(name)) ? [] : { marker, isEntered: later.length > 0 }
+      const decision = cache.stored.get(marker)?.end
+      if (cache.isUsed(marker) || decision == null || decodeValue(decision.step.value) !== true) return []
+      const later = cache.calls.filter(({ number }) => number > decision.step.number)
+      if (later.some(({ name }) => cache.isUsed(name))) return []
+      return { marker, isEntered: later.length > 0, isInherited: decision.head.leaseEpoch === COPIED_EPOCH }
     })
   }
 
@@ -68,12 +71,12 @@ export class OutdatedCode {
     }
   }
 
-  async #refuse({ marker, isEntered }: SkippedGuard): Promise<void> {
+  async #refuse({ marker, isEntered, isInherited }: SkippedGuard): Promise<void> {
     const { job } = this.checkpoints.owner
     const failure = skippedGuardFailure(marker)
     const isLeft = await this.#mayLeave(failure)
-    // Only the failing path may have called the guard, as in a `catch` block. A retry or a redrive takes another path.
-    const followsFailure = job.attempt > 1 || isSuccessor(job)
+    // Only the failing path may have called the guard, as in a `catch` block. A retry or a replay takes another path.
+    const followsFailure = job.attempt > 1 || isInherited
     if (isLeft || (isEntered && !followsFailure)) await this.#stop(failure, isLeft)
   }
 

@@ -92,6 +92,35 @@ export function outdatedCodeSuite({ harness }: SuiteContext): void {
     expect(await job.result()).toBe('done')
   })
 
+  it('continues a replay with a corrected input whose guard was in a catch block', async () => {
+    const hf = await harness().connect()
+    const handler = handle(order, async (address, ctx) => {
+      try {
+        const ship = () => (address === '' ? Promise.reject(new Error('no address')) : `shipped to ${address}`)
+        return await ctx.step('ship', ship, { retry: retry.none() })
+      } catch (error) {
+        if (await ctx.patched('alert')) await ctx.step('alert', () => null)
+        throw error
+      }
+    })
+    const { id } = await hf.enqueue(order, '')
+    await hf.runUntilEmpty({ handlers: [handler] })
+    const replay = await hf.replay(id, { resume: true, input: 'Rome', afterHook: 'retry' })
+    await hf.runUntilEmpty({ handlers: [handler] })
+    expect(await replay.result()).toBe('shipped to Rome')
+  })
+
+  it('dead-letters a restarted job that a rollback finds inside a guarded part', async () => {
+    const [hf, effects] = [await harness().connect(), [] as string[]]
+    const { id } = await hf.enqueue(order, 'payout')
+    await hf.runUntilEmpty({ handlers: [handle(order, (_, ctx) => ctx.step('', () => 1))] })
+    const restart = await hf.replay(id, { resume: false })
+    await hf.runUntilEmpty({ handlers: [orderVersion(true, effects)] })
+    await restart.signal('approved', false)
+    await hf.runUntilEmpty({ handlers: [orderVersion(false, effects)] })
+    expect([(await hf.get(restart.id))?.dlqCode, effects]).toEqual(['BAD_STEP', ['open payout']])
+  })
+
   // Guarantees: M23.
   it("leaves a signal and an event that the sender's schema has accepted to a worker that accepts them", async () => {
     const hf = await harness().connect()
