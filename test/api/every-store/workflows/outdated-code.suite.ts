@@ -79,6 +79,25 @@ export function outdatedCodeSuite({ harness }: SuiteContext): void {
     expect(effects).toEqual(['open payout', 'pay'])
   })
 
+  it('dead-letters a job whose code has a new step before the guard, and runs that step in the redrive', async () => {
+    const [hf, effects] = [await harness().connect(), [] as string[]]
+    const version = (names: readonly string[]) =>
+      handle(order, async (_, ctx) => {
+        for (const name of names) await ctx.step(name, () => void effects.push(name))
+        if (await ctx.patched('review')) await ctx.waitFor('approved', DAY)
+        await ctx.step('pay', () => void effects.push('pay'))
+      })
+    const job = await hf.enqueue(order, 'payout')
+    await hf.runUntilEmpty({ handlers: [version(['open'])] })
+    await job.signal('approved', true)
+    const handlers = [version(['open', 'audit'])]
+    await hf.runUntilEmpty({ handlers })
+    await expect(job.result()).rejects.toThrow('inserted or renamed a step before the guard')
+    await hf.redrive(job.id)
+    await hf.runUntilEmpty({ handlers })
+    expect(effects).toEqual(['open', 'audit', 'pay'])
+  })
+
   it('continues a retry whose guard was in a catch block', async () => {
     const hf = await harness().connect()
     const task = defineJob('task', { retry: retry.immediate(2) })
