@@ -79,6 +79,25 @@ export function outdatedCodeSuite({ harness }: SuiteContext): void {
     expect(effects).toEqual(['open payout', 'pay'])
   })
 
+  it('dead-letters a job whose code has a new step before the guard, and runs that step in the redrive', async () => {
+    const [hf, effects] = [await harness().connect(), [] as string[]]
+    const version = (names: readonly string[]) =>
+      handle(order, async (_, ctx) => {
+        for (const name of names) await ctx.step(name, () => void effects.push(name))
+        if (await ctx.patched('review')) await ctx.waitFor('approved', DAY)
+        await ctx.step('pay', () => void effects.push('pay'))
+      })
+    const job = await hf.enqueue(order, 'payout')
+    await hf.runUntilEmpty({ handlers: [version(['open'])] })
+    await job.signal('approved', true)
+    const handlers = [version(['open', 'audit'])]
+    await hf.runUntilEmpty({ handlers })
+    await expect(job.result()).rejects.toThrow('inserted or renamed a step before the guard')
+    await hf.redrive(job.id)
+    await hf.runUntilEmpty({ handlers })
+    expect(effects).toEqual(['open', 'audit', 'pay'])
+  })
+
   it('continues a retry whose guard was in a catch block', async () => {
     const hf = await harness().connect()
     const task = defineJob('task', { retry: retry.immediate(2) })
@@ -90,6 +109,35 @@ export function outdatedCodeSuite({ harness }: SuiteContext): void {
     })
     await hf.runUntilEmpty({ handlers: [handler] })
     expect(await job.result()).toBe('done')
+  })
+
+  it('continues a replay with a corrected input whose guard was in a catch block', async () => {
+    const hf = await harness().connect()
+    const handler = handle(order, async (address, ctx) => {
+      try {
+        const ship = () => (address === '' ? Promise.reject(new Error('no address')) : `shipped to ${address}`)
+        return await ctx.step('ship', ship, { retry: retry.none() })
+      } catch (error) {
+        if (await ctx.patched('alert')) await ctx.step('alert', () => null)
+        throw error
+      }
+    })
+    const { id } = await hf.enqueue(order, '')
+    await hf.runUntilEmpty({ handlers: [handler] })
+    const replay = await hf.replay(id, { resume: true, input: 'Rome', afterHook: 'retry' })
+    await hf.runUntilEmpty({ handlers: [handler] })
+    expect(await replay.result()).toBe('shipped to Rome')
+  })
+
+  it('dead-letters a restarted job that a rollback finds inside a guarded part', async () => {
+    const [hf, effects] = [await harness().connect(), [] as string[]]
+    const { id } = await hf.enqueue(order, 'payout')
+    await hf.runUntilEmpty({ handlers: [handle(order, (_, ctx) => ctx.step('', () => 1))] })
+    const restart = await hf.replay(id, { resume: false })
+    await hf.runUntilEmpty({ handlers: [orderVersion(true, effects)] })
+    await restart.signal('approved', false)
+    await hf.runUntilEmpty({ handlers: [orderVersion(false, effects)] })
+    expect([(await hf.get(restart.id))?.dlqCode, effects]).toEqual(['BAD_STEP', ['open payout']])
   })
 
   // Guarantees: M23.
