@@ -5,11 +5,12 @@
 import type { Collaborator } from '../actors/dispatch/collaborators.ts'
 import type { Dispatcher } from '../actors/dispatch/dispatcher.ts'
 import type { Claim, ClaimedJob, ClaimResult } from '../backends/protocol/index.ts'
+import { spanOf } from '../backends/shared/start-log.ts'
 import { originOf } from '../core/origin.ts'
 
 export class DueWait implements Collaborator {
   /** Null from the claim of a job until the worker is idle again. */
-  #endsAt: number | null = null
+  #beganAt: number | null = null
   #hasWaited = false
   /** For each schedule, the time of the last tick whose job extends the wait. */
   readonly #lastTicks = new Map<string, number>()
@@ -21,25 +22,28 @@ export class DueWait implements Collaborator {
   ) {}
 
   onClaimResult(_claim: Claim, { jobs }: ClaimResult): boolean {
-    for (const job of jobs) if (this.#extendsWait(job)) this.#endsAt = null
+    for (const job of jobs) if (this.#extendsWait(job)) this.#beganAt = null
     return false
   }
 
   /** Returns false if no job is due in time. Otherwise waits for the next claim, at the due time or before. */
   async next(): Promise<boolean> {
-    const { dispatcher, waitMs } = this
+    const { dispatcher } = this
     const { clock } = dispatcher.options.env
     const { started } = dispatcher.counts
     this.#hasWaited = true
-    this.#endsAt ??= clock.monotonic() + waitMs
-    const isLastClaim = clock.monotonic() > this.#endsAt
+    this.#beganAt ??= clock.monotonic()
+    const waitedMs = clock.monotonic() - this.#beganAt
     // The last claim may not have seen a retry that the same call has stored.
     const refreshed = this.#nextEmptyClaim()
     dispatcher.wake()
     await refreshed
     // A claim that has begun since then has cleared the due time.
     if (dispatcher.counts.started > started || !dispatcher.isIdle) return true
-    if (isLastClaim || dispatcher.claims.queues.nextDueAt - clock.monotonic() > waitMs) return false
+    const { nextDueAt, waitsForToken } = dispatcher.claims.queues
+    // A start counts slightly longer than `per`, but a wait of one minute must outlast a limit per minute.
+    const waitMs = waitsForToken ? spanOf({ perMs: this.waitMs }) : this.waitMs
+    if (waitedMs > waitMs || nextDueAt - clock.monotonic() > waitMs) return false
     await this.#nextEmptyClaim()
     return true
   }
