@@ -17,13 +17,15 @@ function start() {
     plainCompletions: new PlainCompletions(session),
     wakeListOf: () => 'wake',
     onWorkRemaining: vi.fn(),
+    mixedQueues: { isMixed: () => false, typesFor: () => [] },
+    lostClaims: new Set(),
   }
   async function ack(count: number, fields: object = {}): Promise<void> {
     const request = { acks: [{ ...DONE, retentionMs: 1_000, outputRetentionMs: null, ...fields }], claims: [] }
     for (let call = 0; call < count; call += 1)
       expect((await new AckAndClaimCall(session, request, listener).run()).ackResults).toEqual(['applied'])
   }
-  return { servers, listener, ack }
+  return { servers, session, listener, ack }
 }
 
 test('backs off while the script declines, and uses it again once the queue is plain', async () => {
@@ -56,6 +58,18 @@ test.each([
   servers.answer = async () => applied(flags)
   await ack(1)
   expect(listener.onWorkRemaining.mock.calls).toEqual([['mail', true, hasToken]])
+})
+
+test.each([
+  ['lm', undefined],
+  ['ulm', true],
+])('tells the worker with the flags %s whether its peers hold turns', async (flags, arePeersComing) => {
+  const { servers, session, listener } = start()
+  servers.answer = async () => applied(flags)
+  const claim = { workerId: 'w', nonce: 'n', queues: ['mail'], limit: 0, leaseMs: 1_000 }
+  const request = { acks: [{ ...DONE, retentionMs: 1_000, outputRetentionMs: null }], claims: [claim] }
+  const { claimResults } = await new AckAndClaimCall(session, request, listener).run()
+  expect(claimResults.map((result) => result.arePeersComing)).toEqual([arePeersComing])
 })
 
 test('resends an ack without the wake list if the server turns out to be sharded', async () => {
