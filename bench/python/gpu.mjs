@@ -57,10 +57,11 @@ const [first, second] = ['first', 'second'].map((type) => defineJob(type, { retr
 
 const PARTS = {
   async throughput() {
-    console.log('| Tokens per job | Bare loop | Holdfast |\n|---|--:|--:|')
+    console.log('| Tokens per job | Bare loop | Loop with a prefetch thread | Holdfast |\n|---|--:|--:|--:|')
     for (const tokens of [256, 32]) {
       const row = { python, model: 'encoder', warmup: 60 * BATCH, jobs: 160 * BATCH, env: { TOKENS: String(tokens) } }
-      console.log(`| ${[tokens, ...(await measure(['bare', 'holdfast'], row, Number(values.runs)))].join(' | ')} |`)
+      const cells = await measure(['bare', 'prefetch', 'holdfast'], row, Number(values.runs))
+      console.log(`| ${[tokens, ...cells].join(' | ')} |`)
     }
   },
   oom: () => scene('out of memory', backlog(first, 10, 'oom')),

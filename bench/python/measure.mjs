@@ -17,7 +17,8 @@ async function figureOf(program, args, env) {
 
 async function runOnce(side, { env, ...row }) {
   const { python, model, warmup, jobs } = row
-  if (side === 'bare') return figureOf(python, ['-B', 'bare.py', model, BATCH, warmup, jobs, TEXT], env)
+  if (side === 'bare' || side === 'prefetch')
+    return figureOf(python, ['-B', 'bare.py', side, model, BATCH, warmup, jobs, TEXT], env)
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-python-'))
   const server = await Server.open({ folder, fsync: 'everysec', rewritesLog: false })
   try {
